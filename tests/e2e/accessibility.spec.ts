@@ -18,34 +18,6 @@ async function expandSections(page: Page, within: string): Promise<void> {
   });
 }
 
-test("the home page and the trash have no accessibility violations", async ({ page }) => {
-  await page.goto("/");
-  await expect(
-    page
-      .getByRole("button", { name: /^URL shortener/ })
-      .locator("svg, img")
-      .first(),
-  ).toBeVisible();
-  await expectNoViolations(page, "empty");
-  await openTemplate(page);
-  await page.getByRole("button", { name: "All designs" }).click();
-  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
-  await expectNoViolations(page, "with a design");
-  await page.getByRole("button", { name: "More actions for URL shortener" }).click();
-  await expect(page.getByRole("menuitem", { name: "Rename" })).toBeVisible();
-  // Menus render at the end of the body, outside any landmark, so only the WCAG rules apply.
-  await expectAccessible(page, "a design's menu", "[role=menu]");
-  await page.getByRole("menuitem", { name: "Move to trash" }).click();
-  await page.getByRole("button", { name: "Trash 1" }).click();
-  await expectNoViolations(page, "the trash, with a message");
-});
-
-test("the model accuracy page has no accessibility violations", async ({ page }) => {
-  await page.goto("/#/fidelity");
-  await expect(page.getByRole("heading", { name: "Model accuracy" })).toBeVisible();
-  await expectNoViolations(page, "model accuracy");
-});
-
 test("the editor has no accessibility violations on any tab, at normal load or overloaded", async ({ page }) => {
   // Running axe on each tab is slow.
   test.slow();
@@ -120,20 +92,6 @@ test("the empty canvas, inspectors, shards, questions, and player have no access
   await openTab(page, "Overview");
   await expect(page.getByRole("heading", { name: "Simulating a scenario." })).toBeVisible();
   await expectNoViolations(page, "the tiles, during an outage");
-});
-
-test("the version history has no accessibility violations", async ({ page }) => {
-  await openTemplate(page);
-  await componentNode(page, "Link cache").click();
-  await page.keyboard.press("Delete");
-  await expect(componentNode(page, "Link cache")).toHaveCount(0);
-  await page.keyboard.press("Shift+H");
-  await expect(page.getByRole("row", { name: /^Max throughput .*\(worse\)$/ })).toBeVisible();
-  await expectNoViolations(page, "the list of changes");
-  await page.getByRole("group", { name: "Version shown on canvas" }).getByLabel("Before").check();
-  await componentNode(page, "Link cache").click();
-  await expect(page.getByRole("textbox", { name: "Instances", exact: true })).toBeVisible();
-  await expectNoViolations(page, "a component of an earlier version");
 });
 
 test("dialogs, menus, and the recovery page have no accessibility violations", async ({ page }) => {

@@ -75,17 +75,3 @@ test("pasted plain text becomes a text item or a note at the pointer", async ({ 
     await expect(componentNodes(page)).toHaveCount(0);
   });
 });
-
-test("the undo label for deleting a region counts its components", async ({ page }) => {
-  await openEmptyDesign(page);
-  await addComponent(page, "region");
-  const region = page.getByRole("group", { name: /^Region, / });
-  await expect(region).toBeVisible();
-  const { x, y } = await boxOf(region);
-  await page.getByLabel("Component palette").getByRole("button", { name: "Service", exact: true }).click();
-  await page.mouse.click(x + 130, y + 80);
-  await expect(region).toHaveAccessibleName("Region, region with 1 component");
-  await page.mouse.click(x + 40, y + 14);
-  await page.keyboard.press("Delete");
-  await expect(page.getByRole("button", { name: "Undo: Delete Region and 1 component" })).toBeVisible();
-});

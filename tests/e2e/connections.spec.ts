@@ -29,26 +29,77 @@ async function drawPair(page: Page): Promise<Locator> {
   return connection(page, /^Client to Service/);
 }
 
-test("a connection can be labeled by mouse and by keyboard", async ({ page }) => {
+test("a connection can be labeled, adjusted, and drawn with the arrow tool", async ({ page }) => {
   const edge = await drawPair(page);
-  const { x, y } = await pointOn(edge);
-  await page.mouse.dblclick(x, y);
-  await page.keyboard.type("book");
-  await page.keyboard.press("Enter");
-  await expect(connection(page, /^Client to Service, .*book/)).toBeFocused();
 
-  await page.keyboard.press("Enter");
-  await expect(page.getByLabel("Label of Client → Service")).toHaveValue("book");
-  await page.keyboard.press("ArrowDown");
-  await expect(page.getByRole("option", { name: "GET", exact: true })).toHaveAttribute("aria-selected", "true");
-  await page.keyboard.press("Enter");
-  await expect(connection(page, /^Client to Service, .*GET/)).toBeVisible();
+  await test.step("a connection can be labeled by mouse and by keyboard", async () => {
+    const { x, y } = await pointOn(edge);
+    await page.mouse.dblclick(x, y);
+    await page.keyboard.type("book");
+    await page.keyboard.press("Enter");
+    await expect(connection(page, /^Client to Service, .*book/)).toBeFocused();
 
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect(connection(page, /^Client to Service, .*book/)).toBeVisible();
+    await page.keyboard.press("Enter");
+    await expect(page.getByLabel("Label of Client → Service")).toHaveValue("book");
+    await page.keyboard.press("ArrowDown");
+    await expect(page.getByRole("option", { name: "GET", exact: true })).toHaveAttribute("aria-selected", "true");
+    await page.keyboard.press("Enter");
+    await expect(connection(page, /^Client to Service, .*GET/)).toBeVisible();
+
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(connection(page, /^Client to Service, .*book/)).toBeVisible();
+  });
+
+  await test.step("a connection's label and end can be moved by mouse and by keyboard", async () => {
+    const middle = await pointOn(edge);
+    const labelX = async () => (await boxOf(page.locator("[data-label-of]"))).x;
+    const before = await labelX();
+    await dragBetween(page, middle, { x: middle.x - 50, y: middle.y + 30 });
+    await expect.poll(labelX).toBeCloseTo(before - 50, 0);
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect.poll(labelX).toBeCloseTo(before, 0);
+
+    const { x, y, width, height } = await boxOf(componentNode(page, "Service"));
+    const end = () => pointOn(edge, 1);
+    await dragBetween(page, await end(), { x: x + width / 2, y: y + height + 4 });
+    await expect.poll(async () => (await end()).y).toBeGreaterThan(y + height);
+    await dragBetween(page, await end(), { x: x + width / 2, y: y + height / 2 });
+    await expect.poll(async () => (await end()).x).toBeLessThan(x);
+    await runCommand(page, "pin line end");
+    await expect.poll(async () => (await end()).y).toBeLessThan(y);
+  });
+
+  await test.step("the arrow tool attaches an annotation to a component, or connects two components", async () => {
+    await page.keyboard.press("Escape");
+    await selectArrowTool(page);
+    const service = await boxOf(componentNode(page, "Service"));
+    await page.mouse.move(service.x + 60, service.y + 200);
+    await page.mouse.down();
+    await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
+    await page.mouse.up();
+    const annotation = page.getByRole("group", { name: "Arrow", exact: true });
+    await expect(annotation).toBeFocused();
+    await page.keyboard.press("Enter");
+    await page.keyboard.type("later?");
+    await page.keyboard.press("ControlOrMeta+Enter");
+    const labeledAnnotation = page.getByRole("group", { name: "Arrow: later?" });
+    const before = await boxOf(labeledAnnotation);
+    await drag(page, componentNode(page, "Service"), { by: { x: 0, y: -80 } });
+    await expect
+      .poll(async () => Math.round((await boxOf(labeledAnnotation)).height - before.height))
+      .toBeGreaterThan(60);
+
+    await selectArrowTool(page);
+    const [from, to] = [await boxOf(componentNode(page, "Service")), await boxOf(componentNode(page, "Client"))];
+    await page.mouse.move(from.x + 90, from.y + 50);
+    await page.mouse.down();
+    await page.mouse.move(to.x + 90, to.y + 50, { steps: 6 });
+    await page.mouse.up();
+    await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
+  });
 });
 
-test("a connection can be reversed and rerouted", async ({ page }) => {
+test("a connection can be reversed, rerouted, and split, and stays visible at any zoom", async ({ page }) => {
   const edge = await drawPair(page);
 
   await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
@@ -86,34 +137,8 @@ test("a connection can be reversed and rerouted", async ({ page }) => {
     await page.getByRole("menuitem", { name: "Reset route" }).click();
     await expect(segmentHandle).toHaveAttribute("aria-valuetext", "free");
   });
-});
 
-test("a connection's label and end can be moved by mouse and by keyboard", async ({ page }) => {
-  const edge = await drawPair(page);
-  const middle = await pointOn(edge);
-  await page.mouse.dblclick(middle.x, middle.y);
-  await page.keyboard.type("book");
-  await page.keyboard.press("Enter");
-  const labelX = async () => (await boxOf(page.locator("[data-label-of]"))).x;
-  const before = await labelX();
-  await dragBetween(page, middle, { x: middle.x - 50, y: middle.y + 30 });
-  await expect.poll(labelX).toBeCloseTo(before - 50, 0);
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect.poll(labelX).toBeCloseTo(before, 0);
-
-  const { x, y, width, height } = await boxOf(componentNode(page, "Service"));
-  const end = () => pointOn(edge, 1);
-  await dragBetween(page, await end(), { x: x + width / 2, y: y + height + 4 });
-  await expect.poll(async () => (await end()).y).toBeGreaterThan(y + height);
-  await dragBetween(page, await end(), { x: x + width / 2, y: y + height / 2 });
-  await expect.poll(async () => (await end()).x).toBeLessThan(x);
-  await runCommand(page, "pin line end");
-  await expect.poll(async () => (await end()).y).toBeLessThan(y);
-});
-
-test("a connection accepts a dropped component and stays visible at any zoom", async ({ page }) => {
-  const edge = await drawPair(page);
-
+  await page.keyboard.press("Escape");
   await test.step("dropping a component on it inserts the component in one undo step", async () => {
     const { x, y } = await pointOn(edge);
     const pane = await boxOf(page.locator(".react-flow__pane"));
@@ -141,61 +166,6 @@ test("a connection accepts a dropped component and stays visible at any zoom", a
     expect(await arrowheadSize()).toBeGreaterThan(3);
     expect(await arrowheadSize()).toBeLessThan((await boxOf(componentNode(page, "Service"))).height / 3);
   });
-});
-
-test("dragging one call number onto another makes the calls parallel, and a command separates them", async ({
-  page,
-}) => {
-  await openEmptyDesign(page);
-  await page.keyboard.press("/");
-  await page.keyboard.type("api -> pg, redis");
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("Escape");
-  await componentNode(page, "API").click();
-  const numbers = page.locator("[data-call]");
-  // The cache is checked first.
-  await expect(numbers).toHaveText(["2", "1"]);
-  const [first, second] = [await boxOf(numbers.first()), await boxOf(numbers.last())];
-  await page.mouse.move(second.x + second.width / 2, second.y + second.height / 2);
-  await page.mouse.down();
-  await page.mouse.move(first.x + first.width / 2, first.y + first.height / 2, { steps: 5 });
-  await page.mouse.up();
-  await expect(numbers).toHaveText(["1", "1"]);
-  await connection(page, /^API to Redis/).focus();
-  await page.keyboard.press("Enter");
-  await runCommand(page, "run sequentially");
-  await componentNode(page, "API").click();
-  await expect(numbers).toHaveText(["1", "2"]);
-});
-
-test("the arrow tool attaches an annotation to a component, or connects two components", async ({ page }) => {
-  await drawPair(page);
-  await page.keyboard.press("Escape");
-  await selectArrowTool(page);
-  const service = await boxOf(componentNode(page, "Service"));
-  await page.mouse.move(service.x + 60, service.y + 200);
-  await page.mouse.down();
-  await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
-  await page.mouse.up();
-  const annotation = page.getByRole("group", { name: "Arrow", exact: true });
-  await expect(annotation).toBeFocused();
-  await page.keyboard.press("Enter");
-  await page.keyboard.type("later?");
-  await page.keyboard.press("ControlOrMeta+Enter");
-  const labeledAnnotation = page.getByRole("group", { name: "Arrow: later?" });
-  const before = await boxOf(labeledAnnotation);
-  await drag(page, componentNode(page, "Service"), { by: { x: 0, y: -80 } });
-  await expect
-    .poll(async () => Math.round((await boxOf(labeledAnnotation)).height - before.height))
-    .toBeGreaterThan(60);
-
-  await selectArrowTool(page);
-  const [from, to] = [await boxOf(componentNode(page, "Service")), await boxOf(componentNode(page, "Client"))];
-  await page.mouse.move(from.x + 90, from.y + 50);
-  await page.mouse.down();
-  await page.mouse.move(to.x + 90, to.y + 50, { steps: 6 });
-  await page.mouse.up();
-  await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
 });
 
 /**

@@ -1,6 +1,7 @@
 import { componentNodes, connections, copySelection, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
 const designText = `Fans reads 940/s writes 60/s -> CDN, API gateway
 API gateway -> Search API: search, Booking API x2: book
@@ -11,31 +12,7 @@ Kafka -> Mail worker x2 -> Amazon SES
 CDN # Seat maps are images
 `;
 
-test("a diagram that is pasted as text copies back as text that pastes the same", async ({ page }) => {
-  await openEmptyDesign(page);
-  await pasteText(page, designText);
-  await expect(componentNodes(page)).toHaveCount(11);
-  await expect(connections(page)).toHaveCount(10);
-  await expect(page.getByText("Added 11 components.")).toBeVisible();
-  await page.keyboard.press("Control+a");
-  const copied = await copySelection(page);
-  expect(copied.plain).toContain("  Booking API ~> Kafka: label: sold\n");
-
-  // The HTML clipboard data contains the full components, so pasting adds duplicates instead of matching existing
-  // names.
-  await pasteText(page, copied.plain, copied.html);
-  await expect(componentNodes(page)).toHaveCount(22);
-  await page.keyboard.press("Control+z");
-  await expect(componentNodes(page)).toHaveCount(11);
-
-  await openEmptyDesign(page);
-  await pasteText(page, copied.plain);
-  await expect(connections(page)).toHaveCount(10);
-  await page.keyboard.press("Control+a");
-  expect((await copySelection(page)).plain).toBe(copied.plain);
-});
-
-test("pasted text becomes a note or a diagram", async ({ page }) => {
+test("pasted text becomes a note or a diagram, which copies back as text", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("text syntax can be converted to a note", async () => {
@@ -85,5 +62,29 @@ flowchart LR
     await field.press("Escape");
     await expect(componentNodes(page)).toHaveCount(2);
     await expect(connections(page)).toHaveCount(1);
+  });
+
+  await test.step("a diagram that is pasted as text copies back as text that pastes the same", async () => {
+    await clearDesign(page);
+    await pasteText(page, designText);
+    await expect(componentNodes(page)).toHaveCount(11);
+    await expect(connections(page)).toHaveCount(10);
+    await expect(page.getByText("Added 11 components.")).toBeVisible();
+    await page.keyboard.press("Control+a");
+    const copied = await copySelection(page);
+    expect(copied.plain).toContain("  Booking API ~> Kafka: label: sold\n");
+
+    // The HTML clipboard data contains the full components, so pasting adds duplicates instead of matching existing
+    // names.
+    await pasteText(page, copied.plain, copied.html);
+    await expect(componentNodes(page)).toHaveCount(22);
+    await page.keyboard.press("Control+z");
+    await expect(componentNodes(page)).toHaveCount(11);
+
+    await openEmptyDesign(page);
+    await pasteText(page, copied.plain);
+    await expect(connections(page)).toHaveCount(10);
+    await page.keyboard.press("Control+a");
+    expect((await copySelection(page)).plain).toBe(copied.plain);
   });
 });

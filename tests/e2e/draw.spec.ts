@@ -1,7 +1,16 @@
 import type { Page } from "@playwright/test";
-import { addComponent, boxOf, componentNodes, connections, drag, openEmptyDesign } from "./support/canvas.ts";
+import {
+  addComponent,
+  boxOf,
+  componentNodes,
+  connections,
+  drag,
+  openEmptyDesign,
+  settledBoxOf,
+} from "./support/canvas.ts";
 import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign, undoAll } from "./support/undo.ts";
 
 const paletteButton = (page: Page, title: string) =>
   page.getByLabel("Component palette").getByRole("button", { name: title, exact: true });
@@ -113,73 +122,80 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await expect(connections(page)).toHaveCount(2);
 });
 
-test("dragging a component into or out of a container is one undo step", async ({ page }) => {
+test("containers and notes can be filled, moved, and deleted", async ({ page }) => {
   await openEmptyDesign(page);
-  await paletteButton(page, "More components").click();
-  await paletteButton(page, "Region").click();
-  await page.mouse.click(560, 480);
-  const region = page.getByRole("group", { name: /^Region, / });
-  await expect(region).toHaveAccessibleName("Region, region with 0 components");
-  await paletteButton(page, "Service").click();
-  await page.mouse.click(420, 200);
-  await expect(componentNode(page, "Service")).toBeVisible();
 
-  const target = await boxOf(region);
-  const serviceBox = await boxOf(componentNode(page, "Service"));
-  await drag(page, componentNode(page, "Service"), {
-    by: { x: target.x + 20 - serviceBox.x, y: target.y + 40 - serviceBox.y },
-  });
-  await expect(region).toHaveAccessibleName("Region, region with 1 component");
+  await test.step("dragging a component into or out of a container is one undo step", async () => {
+    await paletteButton(page, "More components").click();
+    await paletteButton(page, "Region").click();
+    await page.mouse.click(560, 480);
+    const region = page.getByRole("group", { name: /^Region, / });
+    await expect(region).toHaveAccessibleName("Region, region with 0 components");
+    await paletteButton(page, "Service").click();
+    await page.mouse.click(420, 200);
+    await expect(componentNode(page, "Service")).toBeVisible();
 
-  const inside = await boxOf(componentNode(page, "Service"));
-  await page.mouse.move(target.x + 40, target.y + 14);
-  await page.mouse.down();
-  await page.mouse.move(target.x + 40, target.y - 50, { steps: 6 });
-  await page.mouse.up();
-  await expect.poll(async () => (await boxOf(componentNode(page, "Service"))).y).toBeLessThan(inside.y - 50);
-  await page.keyboard.press("ControlOrMeta+z");
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect(region).toHaveAccessibleName("Region, region with 0 components");
+    const target = await boxOf(region);
+    const serviceBox = await boxOf(componentNode(page, "Service"));
+    await drag(page, componentNode(page, "Service"), {
+      by: { x: target.x + 20 - serviceBox.x, y: target.y + 40 - serviceBox.y },
+    });
+    await expect(region).toHaveAccessibleName("Region, region with 1 component");
 
-  await page.keyboard.press("Escape");
-  await componentNode(page, "Service").focus();
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("Control+Shift+M");
-  await page.keyboard.type("region");
-  await page.keyboard.press("Enter");
-  await expect(region).toHaveAccessibleName("Region, region with 1 component");
-});
-
-test("a note can be edited, moved, and deleted, and typing in it triggers no shortcuts", async ({ page }) => {
-  await openEmptyDesign(page);
-  await paletteButton(page, "Service").click();
-  await page.mouse.click(420, 200);
-  await expect(page.locator(".react-flow__node input")).toBeFocused();
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("n");
-  await page.keyboard.press("Enter");
-  await expect(page.getByLabel("Edit note")).toBeFocused();
-  await page.keyboard.type("never change a note by c, v or f");
-  await page.keyboard.press("ControlOrMeta+Enter");
-  const note = page.getByRole("group", { name: "Note: never change a note by c, v or f" });
-  await expect(note).toBeFocused();
-  const before = await boxOf(note);
-  await drag(page, note, { by: { x: -96, y: 64 } });
-  await expect.poll(async () => Math.abs((await boxOf(note)).x - before.x + 96)).toBeLessThan(10);
-  await page.keyboard.press("Delete");
-  await expect(note).toHaveCount(0);
-  await expect(componentNodes(page)).toHaveCount(1);
-});
-
-async function undoAll(page: Page): Promise<void> {
-  const undo = page.getByRole("button", { name: /^Undo/ });
-  for (
-    let step = 0;
-    step < 60 && (await undo.getAttribute("aria-disabled")) !== "true" && (await undo.isEnabled());
-    step += 1
-  )
+    const inside = await boxOf(componentNode(page, "Service"));
+    await page.mouse.move(target.x + 40, target.y + 14);
+    await page.mouse.down();
+    await page.mouse.move(target.x + 40, target.y - 50, { steps: 6 });
+    await page.mouse.up();
+    await expect.poll(async () => (await boxOf(componentNode(page, "Service"))).y).toBeLessThan(inside.y - 50);
     await page.keyboard.press("ControlOrMeta+z");
-}
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(region).toHaveAccessibleName("Region, region with 0 components");
+
+    await page.keyboard.press("Escape");
+    await componentNode(page, "Service").focus();
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("Control+Shift+M");
+    await page.keyboard.type("region");
+    await page.keyboard.press("Enter");
+    await expect(region).toHaveAccessibleName("Region, region with 1 component");
+  });
+
+  await test.step("a note can be edited, moved, and deleted, and typing in it triggers no shortcuts", async () => {
+    await clearDesign(page);
+    await paletteButton(page, "Service").click();
+    await page.mouse.click(420, 200);
+    await expect(page.locator(".react-flow__node input")).toBeFocused();
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("n");
+    await page.keyboard.press("Enter");
+    await expect(page.getByLabel("Edit note")).toBeFocused();
+    await page.keyboard.type("never change a note by c, v or f");
+    await page.keyboard.press("ControlOrMeta+Enter");
+    const note = page.getByRole("group", { name: "Note: never change a note by c, v or f" });
+    await expect(note).toBeFocused();
+    const before = await boxOf(note);
+    await drag(page, note, { by: { x: -96, y: 64 } });
+    await expect.poll(async () => Math.abs((await boxOf(note)).x - before.x + 96)).toBeLessThan(10);
+    await page.keyboard.press("Delete");
+    await expect(note).toHaveCount(0);
+    await expect(componentNodes(page)).toHaveCount(1);
+  });
+
+  await test.step("the undo label for deleting a region counts its components", async () => {
+    await clearDesign(page);
+    await addComponent(page, "region");
+    const region = page.getByRole("group", { name: /^Region, / });
+    await expect(region).toBeVisible();
+    const { x, y } = await settledBoxOf(region);
+    await page.getByLabel("Component palette").getByRole("button", { name: "Service", exact: true }).click();
+    await page.mouse.click(x + 130, y + 80);
+    await expect(region).toHaveAccessibleName("Region, region with 1 component");
+    await page.mouse.click(x + 40, y + 14);
+    await page.keyboard.press("Delete");
+    await expect(page.getByRole("button", { name: "Undo: Delete Region and 1 component" })).toBeVisible();
+  });
+});
 
 async function redoAll(page: Page): Promise<void> {
   const redo = page.getByRole("button", { name: /^Redo/ });

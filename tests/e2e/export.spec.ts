@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { readPdf } from "../slow/read-pdf.ts";
-import { openJourney } from "./support/analysis-pane.ts";
+import { journeyRow, openJourney } from "./support/analysis-pane.ts";
 import {
   captureDownload,
   componentNode,
@@ -152,39 +152,44 @@ test("exported images can be copied, and use the bundled font and logos", async 
   });
 });
 
-test("Share exports the open sequence as an image and as Mermaid", async ({ page }) => {
+test("an export can be limited to a sequence or to the selection", async ({ page }) => {
   await openTemplate(page, title);
-  await openJourney(page, "Read a record");
-  await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
-  await page.getByRole("button", { name: "Share", exact: true }).click();
-  const dialog = page.getByRole("dialog", { name: "Share" });
-  await expect(dialog.getByRole("img", { name: "Sequence preview" })).toBeVisible();
-  const save = async (name: string) =>
-    (await captureDownload(page, () => dialog.getByRole("button", { name }).click())).bytes.toString();
-  expect(await save("Download SVG")).toContain(">Mean latency<");
-  expect(await save("Download .mmd")).toContain("sequenceDiagram");
-  await dialog.getByRole("radio", { name: "Diagram" }).check({ force: true });
-  expect(await save("Download SVG")).not.toContain(">Mean latency<");
-  await page.keyboard.press("Escape");
-  const file = await captureDownload(page, () => runCommand(page, "Export sequence as Mermaid"));
-  expect(file.bytes.toString()).toContain("sequenceDiagram");
-});
 
-test("Selection only limits a PNG, an SVG, and a PDF to the selected items", async ({ page }) => {
-  await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await openTemplate(page, title);
-  await componentNode(page, "Read balancer").click();
-  await runCommand(page, "Image export options");
-  await page.getByRole("switch", { name: "Selection only" }).click();
-  const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
-  const { bytes } = await download("Download PNG");
-  expect(bytes.includes("plimsoll-design")).toBe(false);
-  expect((await inspectPng(page, bytes.toString("base64"))).width).toBeLessThan(600);
-  expect((await download("Download SVG")).bytes.toString()).not.toMatch(/<metadata|>Primary</);
+  await test.step("Share exports the open sequence as an image and as Mermaid", async () => {
+    await openJourney(page, "Read a record");
+    await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
+    await page.getByRole("button", { name: "Share", exact: true }).click();
+    const dialog = page.getByRole("dialog", { name: "Share" });
+    await expect(dialog.getByRole("img", { name: "Sequence preview" })).toBeVisible();
+    const save = async (name: string) =>
+      (await captureDownload(page, () => dialog.getByRole("button", { name }).click())).bytes.toString();
+    expect(await save("Download SVG")).toContain(">Mean latency<");
+    expect(await save("Download .mmd")).toContain("sequenceDiagram");
+    await dialog.getByRole("radio", { name: "Diagram" }).check({ force: true });
+    expect(await save("Download SVG")).not.toContain(">Mean latency<");
+    await page.keyboard.press("Escape");
+    const file = await captureDownload(page, () => runCommand(page, "Export sequence as Mermaid"));
+    expect(file.bytes.toString()).toContain("sequenceDiagram");
+  });
 
-  await page.getByRole("button", { name: "Save as PDF" }).click();
-  await expect(page.locator("#printed-image")).toBeAttached();
-  const { pages } = await readPdf(await page.pdf({ preferCSSPageSize: true }));
-  expect(pages).toEqual([expect.stringMatching(/^Read balancer.{0,40}$/s)]);
-  await expect(page.locator("#printed-image")).toHaveCount(0);
+  await test.step("Selection only limits a PNG, an SVG, and a PDF to the selected items", async () => {
+    await page.getByRole("radio", { name: "Diagram" }).check({ force: true });
+    await journeyRow(page, "Read a record").click();
+    await expect(page.getByRole("region", { name: "Selected journey" })).toBeHidden();
+    await page.evaluate(() => void Object.assign(window, { print: () => undefined }));
+    await componentNode(page, "Read balancer").click();
+    await runCommand(page, "Image export options");
+    await page.getByRole("switch", { name: "Selection only" }).click();
+    const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
+    const { bytes } = await download("Download PNG");
+    expect(bytes.includes("plimsoll-design")).toBe(false);
+    expect((await inspectPng(page, bytes.toString("base64"))).width).toBeLessThan(600);
+    expect((await download("Download SVG")).bytes.toString()).not.toMatch(/<metadata|>Primary</);
+
+    await page.getByRole("button", { name: "Save as PDF" }).click();
+    await expect(page.locator("#printed-image")).toBeAttached();
+    const { pages } = await readPdf(await page.pdf({ preferCSSPageSize: true }));
+    expect(pages).toEqual([expect.stringMatching(/^Read balancer.{0,40}$/s)]);
+    await expect(page.locator("#printed-image")).toHaveCount(0);
+  });
 });

@@ -1,4 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
+import { expectAccessible, expectNoViolations } from "./support/accessibility.ts";
 import { analysisTab, journeyRow, metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
 import {
   analysisButton,
@@ -13,7 +14,6 @@ import {
   componentNode,
   designName,
   numberIn,
-  openTemplate,
   renameDesign,
   savedIndicator,
   storedDesign,
@@ -175,13 +175,23 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
 });
 
 test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", async ({ page }) => {
-  await openTemplate(page);
+  await page.goto("/");
+  const template = page.getByRole("button", { name: /^URL shortener/ });
+  await expect(template.locator("svg, img").first()).toBeVisible();
+  await expectNoViolations(page, "the empty home page");
+  await template.click();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
   await expect(card).toContainText("12 components");
   await expect(card.getByRole("link").locator("svg, img").first()).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
+  await expectNoViolations(page, "the home page with a design");
 
   await page.getByRole("button", { name: "More actions for URL shortener" }).click();
+  await expect(page.getByRole("menuitem", { name: "Rename" })).toBeVisible();
+  // Menus render at the end of the body, outside any landmark, so only the WCAG rules apply.
+  await expectAccessible(page, "a design's menu", "[role=menu]");
   await page.getByRole("menuitem", { name: "Rename" }).click();
   await renameDesign(page, "Links");
   await page.getByRole("button", { name: "More actions for Links" }).click();
@@ -197,4 +207,10 @@ test("a design is listed with a thumbnail, and can be renamed, duplicated, trash
   await expect(designName(page)).toHaveValue("Links");
   const [original, copy] = [await storedDesign(page, "Links"), await storedDesign(page, "Links (copy)")];
   expect(copy.text).toBe(original.text.replace('"name": "Links"', '"name": "Links (copy)"'));
+
+  await page.getByRole("button", { name: "All designs" }).click();
+  await page.getByRole("button", { name: "More actions for Links (copy)" }).click();
+  await page.getByRole("menuitem", { name: "Move to trash" }).click();
+  await page.getByRole("button", { name: "Trash 1" }).click();
+  await expectNoViolations(page, "the trash, with a message");
 });

@@ -32,7 +32,7 @@ async function isNear(
   return Math.abs(position.x - x) <= 1 && Math.abs(position.y - y) <= 1;
 }
 
-test("modifier keys change what a drag and the wheel do", async ({ page }) => {
+test("modifier keys change drags and the wheel, and a dragged component stays under the pointer", async ({ page }) => {
   await drawClientAndService(page);
 
   await test.step("Space or the middle button pans the view", async () => {
@@ -93,13 +93,12 @@ test("modifier keys change what a drag and the wheel do", async ({ page }) => {
     await page.mouse.wheel(0, -120);
     await expect(zoom).toHaveText("115%");
   });
-});
 
-test("a dragged component stays under the pointer", async ({ page }) => {
-  await drawClientAndService(page);
+  await componentNode(page, "Copy").press("Delete");
+  await expect(componentNodes(page)).toHaveCount(2);
   await runCommand(page, "snapping");
 
-  await test.step("at any speed and zoom, until Escape cancels the drag", async () => {
+  await test.step("a drag follows the pointer at any speed and zoom, until Escape cancels the drag", async () => {
     const zoom = page.getByRole("toolbar", { name: "View" });
     for (const [key, percent] of [
       ["Control+0", "100%"],
@@ -139,7 +138,7 @@ test("a dragged component stays under the pointer", async ({ page }) => {
     expect(await undo.getAttribute("aria-label")).toBe(lastStep);
   });
 
-  await test.step("while the view pans at the edge of the canvas", async () => {
+  await test.step("a drag follows the pointer while the view pans at the edge of the canvas", async () => {
     await page.keyboard.press("Control+0");
     await expect(page.getByRole("toolbar", { name: "View" })).toHaveText("100%");
     await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expectNoViolations } from "./support/accessibility.ts";
-import { inspectorPane, journeyRow, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
+import { inspectorPane, journeyRow, openTab, paneSection } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { InputCounter } from "./support/input-counter.ts";
 import { quickAdd } from "./support/interview.ts";
@@ -53,45 +53,45 @@ test("four journeys get their services in at most 12 clicks", async ({ page }) =
   await expect(search).toHaveAccessibleName(/ 1,000\s/);
 });
 
-test("a new connection joins the selected journey, or offers to", async ({ page }) => {
-  await openSection(page, "Handled by");
-  for (const [journey, label] of services) await page.getByLabel(`${journey} is handled by`).selectOption({ label });
-  await openTab(page, "Overview");
-  const help = connection(page, "API gateway to Help");
-  await quickAdd(page, "API gateway -> Help");
-  await expect(help).toHaveAccessibleName(/not in any journey/);
-  await page.getByRole("button", { name: "Add to 4 journeys" }).click();
-  await expect(help).toHaveAccessibleName(/ 3,280\s/);
+test("journeys get their services by keyboard, and then new connections", async ({ page }) => {
+  await test.step("four journeys get their services in at most 12 keyboard actions", async () => {
+    // Each shortcut, key, or typed phrase is one action.
+    let actions = 0;
+    const act = (method: "press" | "type", keys: string): Promise<void> => {
+      actions += 1;
+      return page.keyboard[method](keys);
+    };
+    await act("press", "ControlOrMeta+k");
+    await expect(page.getByRole("dialog").getByRole("combobox")).toBeFocused();
+    await act("type", "handled by");
+    await expect(page.getByRole("option", { name: /^Choose services/, selected: true })).toBeVisible();
+    await act("press", "Enter");
+    await expect(page.getByRole("heading", { name: "Handled by" })).toBeFocused();
+    await expect(guesses(page)).toHaveCount(4);
+    await expectNoViolations(page, "Handled by", "[data-region=pane]");
+    for (const [journey, service] of services) {
+      await act("press", "Tab");
+      await expect(page.getByRole("combobox", { name: `${journey} is handled by` })).toBeFocused();
+      await act("press", service.charAt(0));
+    }
+    await expect(guesses(page)).toHaveCount(0);
+    expect(actions).toBeLessThanOrEqual(12);
+    await expectRouted(page);
+  });
 
-  await openTab(page, "Overview");
-  await journeyRow(page, "Checkout").click();
-  await quickAdd(page, "API gateway -> Gifts");
-  await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
-  await page.getByRole("button", { name: /^Undo: / }).click();
-  await expect(connection(page, "API gateway to Gifts")).toHaveCount(0);
-});
+  await test.step("a new connection joins the selected journey, or offers to", async () => {
+    await openTab(page, "Overview");
+    const help = connection(page, "API gateway to Help");
+    await quickAdd(page, "API gateway -> Help");
+    await expect(help).toHaveAccessibleName(/not in any journey/);
+    await page.getByRole("button", { name: "Add to 4 journeys" }).click();
+    await expect(help).toHaveAccessibleName(/ 3,280\s/);
 
-test("four journeys get their services in at most 12 keyboard actions", async ({ page }) => {
-  // Each shortcut, key, or typed phrase is one action.
-  let actions = 0;
-  const act = (method: "press" | "type", keys: string): Promise<void> => {
-    actions += 1;
-    return page.keyboard[method](keys);
-  };
-  await act("press", "ControlOrMeta+k");
-  await expect(page.getByRole("dialog").getByRole("combobox")).toBeFocused();
-  await act("type", "handled by");
-  await expect(page.getByRole("option", { name: /^Choose services/, selected: true })).toBeVisible();
-  await act("press", "Enter");
-  await expect(page.getByRole("heading", { name: "Handled by" })).toBeFocused();
-  await expect(guesses(page)).toHaveCount(4);
-  await expectNoViolations(page, "Handled by", "[data-region=pane]");
-  for (const [journey, service] of services) {
-    await act("press", "Tab");
-    await expect(page.getByRole("combobox", { name: `${journey} is handled by` })).toBeFocused();
-    await act("press", service.charAt(0));
-  }
-  await expect(guesses(page)).toHaveCount(0);
-  expect(actions).toBeLessThanOrEqual(12);
-  await expectRouted(page);
+    await openTab(page, "Overview");
+    await journeyRow(page, "Checkout").click();
+    await quickAdd(page, "API gateway -> Gifts");
+    await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
+    await page.getByRole("button", { name: /^Undo: / }).click();
+    await expect(connection(page, "API gateway to Gifts")).toHaveCount(0);
+  });
 });

@@ -3,6 +3,7 @@ import { jpegBytes, pngBytes } from "#tests/support/design/sample-images.ts";
 import { boxOf, copySelection, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { captureDownload, dropFile, runCommand, savedIndicator, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
 // Reduced motion makes viewport changes instant.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -104,27 +105,83 @@ test("pasted and dropped images survive a resize and a reload", async ({ page })
   expect(savedPhoto).not.toMatch(/Taken at|Exif/);
 });
 
-test("an image and its alt text are exported, and form one undo step", async ({ page }) => {
+test("images can be added with alt text, as SVG, and from a file", async ({ page }) => {
   await openEmptyDesign(page);
-  await insertImage(page, screenshot());
-  await page.getByRole("button", { name: "Add alt text" }).click();
-  await page.keyboard.type("Seat map");
-  await page.keyboard.press("Escape");
-  const described = page.getByRole("group", { name: "Image: Seat map" });
-  await expect(described).toBeFocused();
-  const svgSource = await captureDownload(page, () => runCommand(page, "Export as SVG"));
-  const svg = svgSource.bytes.toString("utf8");
-  expect(svg.match(/<image /g)).toHaveLength(1);
-  expect(svg).toContain("<title>Seat map</title>");
 
-  await page.getByRole("button", { name: "Undo: Add image" }).click();
-  await expect(canvasImages(page)).toHaveCount(0);
-  await expect(savedIndicator(page)).toBeVisible();
-  // Only the undo history references the image now.
-  await page.reload();
-  await page.getByRole("button", { name: "Redo: Add image" }).click();
-  await expect(described).toBeVisible();
-  await expect.poll(() => naturalSizeOf(canvasImages(page))).toEqual([800, 500]);
+  await test.step("an image and its alt text are exported, and form one undo step", async () => {
+    await insertImage(page, screenshot());
+    await page.getByRole("button", { name: "Add alt text" }).click();
+    await page.keyboard.type("Seat map");
+    await page.keyboard.press("Escape");
+    const described = page.getByRole("group", { name: "Image: Seat map" });
+    await expect(described).toBeFocused();
+    const svgSource = await captureDownload(page, () => runCommand(page, "Export as SVG"));
+    const svg = svgSource.bytes.toString("utf8");
+    expect(svg.match(/<image /g)).toHaveLength(1);
+    expect(svg).toContain("<title>Seat map</title>");
+
+    await page.getByRole("button", { name: "Undo: Add image" }).click();
+    await expect(canvasImages(page)).toHaveCount(0);
+    await expect(savedIndicator(page)).toBeVisible();
+    // Only the undo history references the image now.
+    await page.reload();
+    await page.getByRole("button", { name: "Redo: Add image" }).click();
+    await expect(described).toBeVisible();
+    await expect.poll(() => naturalSizeOf(canvasImages(page))).toEqual([800, 500]);
+  });
+
+  await test.step("an SVG is rasterized, and its scripts don't run", async () => {
+    await clearDesign(page);
+    const svgSource = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 300 100" onload="document.title='breached'">
+    <script>document.title = "breached"</script><rect width="300" height="100" fill="teal"/></svg>`;
+    await dropFile(page, "drawing.svg", svgSource);
+    await expect(canvasImages(page)).toHaveCount(1);
+    expect(await naturalSizeOf(canvasImages(page))).toEqual([600, 200]);
+    await expect(page).not.toHaveTitle(/breached/);
+    await expect(savedIndicator(page)).toBeVisible();
+    const file = await captureDownload(page, () => page.keyboard.press("Control+Shift+S"));
+    expect(file.bytes.toString("utf8")).not.toContain("svg");
+  });
+
+  await test.step("the 9 key adds an image file, offers to resize a large one, and rejects an unsupported format", async () => {
+    await clearDesign(page);
+    // Random noise doesn't compress in any format.
+    const noise = await page.evaluate(async () => {
+      const canvas = new OffscreenCanvas(1800, 1500);
+      const context = canvas.getContext("2d");
+      const pixels = new ImageData(canvas.width, canvas.height);
+      let seed = 1;
+      for (let at = 0; at < pixels.data.length; at += 1) {
+        seed = (seed * 48_271) % 2_147_483_647;
+        pixels.data[at] = at % 4 === 3 ? 255 : seed & 255;
+      }
+      context?.putImageData(pixels, 0, 0);
+      const file = new Uint8Array(
+        await (await canvas.convertToBlob({ type: "image/jpeg", quality: 0.9 })).arrayBuffer(),
+      );
+      return Array.from({ length: Math.ceil(file.length / 30_000) }, (_, chunk) =>
+        btoa(String.fromCharCode(...file.subarray(chunk * 30_000, (chunk + 1) * 30_000))),
+      );
+    });
+    const buffer = Buffer.concat(noise.map((chunk) => Buffer.from(chunk, "base64")));
+    const fileChooser = page.waitForEvent("filechooser");
+    await page.keyboard.press("9");
+    await (await fileChooser).setFiles({ name: "noise.jpg", mimeType: "image/jpeg", buffer });
+    await expect(page.getByText(/This image is .* at 1600 × 1333 pixels.* limit per image is 300 kB/)).toBeVisible();
+    await page.getByRole("button", { name: "Resize and add" }).click();
+    await expect(canvasImages(page)).toHaveCount(1);
+    const [width = 0, height = 0] = await naturalSizeOf(canvasImages(page));
+    expect(width).toBeGreaterThan(200);
+    expect(width / height).toBeCloseTo(1.2, 1);
+
+    await insertImage(page, { name: "IMG_1.HEIC", type: "image/heic", bytes: base64(Buffer.from("ftypheic")) });
+    await expect(page.getByText("This browser can't display the HEIC photo")).toBeVisible();
+    await expect(canvasImages(page)).toHaveCount(1);
+    // Copied spreadsheet cells include both text and an image. The text takes precedence.
+    await insertImage(page, { ...screenshot(), text: "a table" });
+    await expect(page.getByRole("group", { name: "Text: a table" })).toBeVisible();
+    await expect(canvasImages(page)).toHaveCount(1);
+  });
 });
 
 test("images survive a copy to another design and the loss of the database", async ({ page }) => {
@@ -150,57 +207,4 @@ test("images survive a copy to another design and the loss of the database", asy
   await page.goto(url);
   await expect.poll(() => naturalSizeOf(canvasImages(page))).toEqual([800, 500]);
   await expect(page.getByText(/Restored (?:a|\d+) lost designs?/)).toBeVisible();
-});
-
-test("the 9 key adds an image file, offers to resize a large one, and rejects an unsupported format", async ({
-  page,
-}) => {
-  await openEmptyDesign(page);
-  // Random noise doesn't compress in any format.
-  const noise = await page.evaluate(async () => {
-    const canvas = new OffscreenCanvas(1800, 1500);
-    const context = canvas.getContext("2d");
-    const pixels = new ImageData(canvas.width, canvas.height);
-    let seed = 1;
-    for (let at = 0; at < pixels.data.length; at += 1) {
-      seed = (seed * 48_271) % 2_147_483_647;
-      pixels.data[at] = at % 4 === 3 ? 255 : seed & 255;
-    }
-    context?.putImageData(pixels, 0, 0);
-    const file = new Uint8Array(await (await canvas.convertToBlob({ type: "image/jpeg", quality: 0.9 })).arrayBuffer());
-    return Array.from({ length: Math.ceil(file.length / 30_000) }, (_, chunk) =>
-      btoa(String.fromCharCode(...file.subarray(chunk * 30_000, (chunk + 1) * 30_000))),
-    );
-  });
-  const buffer = Buffer.concat(noise.map((chunk) => Buffer.from(chunk, "base64")));
-  const fileChooser = page.waitForEvent("filechooser");
-  await page.keyboard.press("9");
-  await (await fileChooser).setFiles({ name: "noise.jpg", mimeType: "image/jpeg", buffer });
-  await expect(page.getByText(/This image is .* at 1600 × 1333 pixels.* limit per image is 300 kB/)).toBeVisible();
-  await page.getByRole("button", { name: "Resize and add" }).click();
-  await expect(canvasImages(page)).toHaveCount(1);
-  const [width = 0, height = 0] = await naturalSizeOf(canvasImages(page));
-  expect(width).toBeGreaterThan(200);
-  expect(width / height).toBeCloseTo(1.2, 1);
-
-  await insertImage(page, { name: "IMG_1.HEIC", type: "image/heic", bytes: base64(Buffer.from("ftypheic")) });
-  await expect(page.getByText("This browser can't display the HEIC photo")).toBeVisible();
-  await expect(canvasImages(page)).toHaveCount(1);
-  // Copied spreadsheet cells include both text and an image. The text takes precedence.
-  await insertImage(page, { ...screenshot(), text: "a table" });
-  await expect(page.getByRole("group", { name: "Text: a table" })).toBeVisible();
-  await expect(canvasImages(page)).toHaveCount(1);
-});
-
-test("an SVG is rasterized, and its scripts don't run", async ({ page }) => {
-  await openEmptyDesign(page);
-  const svgSource = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 300 100" onload="document.title='breached'">
-    <script>document.title = "breached"</script><rect width="300" height="100" fill="teal"/></svg>`;
-  await dropFile(page, "drawing.svg", svgSource);
-  await expect(canvasImages(page)).toHaveCount(1);
-  expect(await naturalSizeOf(canvasImages(page))).toEqual([600, 200]);
-  await expect(page).not.toHaveTitle(/breached/);
-  await expect(savedIndicator(page)).toBeVisible();
-  const file = await captureDownload(page, () => page.keyboard.press("Control+Shift+S"));
-  expect(file.bytes.toString("utf8")).not.toContain("svg");
 });

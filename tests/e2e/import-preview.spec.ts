@@ -74,45 +74,47 @@ test.describe("on a first visit", () => {
   });
 });
 
-test("traces update the open design in one undo step", async ({ page }) => {
+test("traces and a changed file update an imported design", async ({ page }) => {
   await importCompose(page);
-  const before = await onlyDesign(page);
-  await dropFile(page, "traces.json", traces);
-  await expect(preview(page).getByRole("radio", { name: "Update this design" })).toBeChecked();
-  await expect(list(page, "Changes").getByRole("listitem").first()).toBeVisible();
-  await page.getByLabel("Sampling rate").fill("10");
-  await page.keyboard.press("Enter");
-  await expect(componentNode(page, "api")).toHaveAccessibleName(/ 10[01] per second/);
-  const placement = ({ nodes }: StoredFile) => nodes.map(({ name, position }) => ({ name, position }));
-  expect(placement(await onlyDesign(page))).toEqual(placement(before));
-  await page.keyboard.press("Control+z");
-  await expect.poll(() => onlyDesign(page)).toEqual(before);
-});
 
-test("importing a changed file again keeps the user's edits", async ({ page }) => {
-  await importCompose(page);
-  await drag(page, componentNode(page, "db"), { by: { x: 0, y: 40 } });
-  await page.keyboard.press("F2");
-  await page.keyboard.type("Orders");
-  await page.keyboard.press("Enter");
-  await expect(componentNode(page, "Orders")).toBeVisible();
-  const findOrders = async () => (await onlyDesign(page)).nodes.find(({ name }) => name === "Orders");
-  await expect.poll(findOrders).toBeDefined();
-  const edited = await findOrders();
+  await test.step("traces update the open design in one undo step", async () => {
+    const before = await onlyDesign(page);
+    await dropFile(page, "traces.json", traces);
+    await expect(preview(page).getByRole("radio", { name: "Update this design" })).toBeChecked();
+    await expect(list(page, "Changes").getByRole("listitem").first()).toBeVisible();
+    await page.getByLabel("Sampling rate").fill("10");
+    await page.keyboard.press("Enter");
+    await expect(componentNode(page, "api")).toHaveAccessibleName(/ 10[01] per second/);
+    const placement = ({ nodes }: StoredFile) => nodes.map(({ name, position }) => ({ name, position }));
+    expect(placement(await onlyDesign(page))).toEqual(placement(before));
+    await page.keyboard.press("Control+z");
+    await expect.poll(() => onlyDesign(page)).toEqual(before);
+  });
 
-  const changed = compose
-    .replace("replicas: 4", "replicas: 6")
-    .replace("[broker, search]", "[broker, files]")
-    .replace("search:\n    image: elasticsearch:8", "files:\n    image: minio/minio");
-  await dropFile(page, "compose.yaml", changed);
-  for (const change of [/^Added files/, /^Changed .*api/, /^Removed search/])
-    await expect(list(page, "Changes").getByRole("listitem").filter({ hasText: change }).first()).toBeVisible();
-  await expectNoViolations(page, "an update", "dialog");
-  await preview(page).getByRole("button", { name: "Update design" }).click();
-  await expect(componentNode(page, "api")).toHaveAccessibleName(/6 instances/);
-  await expect(componentNode(page, "files")).toBeVisible();
-  await expect(componentNode(page, "search")).toHaveCount(0);
-  expect(await findOrders()).toEqual(edited);
+  await test.step("importing a changed file again keeps the user's edits", async () => {
+    await drag(page, componentNode(page, "db"), { by: { x: 0, y: 40 } });
+    await page.keyboard.press("F2");
+    await page.keyboard.type("Orders");
+    await page.keyboard.press("Enter");
+    await expect(componentNode(page, "Orders")).toBeVisible();
+    const findOrders = async () => (await onlyDesign(page)).nodes.find(({ name }) => name === "Orders");
+    await expect.poll(findOrders).toBeDefined();
+    const edited = await findOrders();
+
+    const changed = compose
+      .replace("replicas: 4", "replicas: 6")
+      .replace("[broker, search]", "[broker, files]")
+      .replace("search:\n    image: elasticsearch:8", "files:\n    image: minio/minio");
+    await dropFile(page, "compose.yaml", changed);
+    for (const change of [/^Added files/, /^Changed .*api/, /^Removed search/])
+      await expect(list(page, "Changes").getByRole("listitem").filter({ hasText: change }).first()).toBeVisible();
+    await expectNoViolations(page, "an update", "dialog");
+    await preview(page).getByRole("button", { name: "Update design" }).click();
+    await expect(componentNode(page, "api")).toHaveAccessibleName(/6 instances/);
+    await expect(componentNode(page, "files")).toBeVisible();
+    await expect(componentNode(page, "search")).toHaveCount(0);
+    expect(await findOrders()).toEqual(edited);
+  });
 });
 
 test("pasted Compose text can be reviewed with only the keyboard", async ({ page }) => {
@@ -164,73 +166,6 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
   await expect.poll(async () => (await onlyDesign(page)).nodes?.length).toBe(9);
   await expect(componentNode(page, "adminer")).toBeInViewport();
   await expect(componentNode(page, "Stripe")).toHaveCount(0);
-});
-
-test("a folder, added files, and pages change the preview", async ({ page }, testInfo) => {
-  await openHome(page);
-
-  await test.step("a dropped folder is read without its dependencies", async () => {
-    const files = {
-      "compose.yaml": "services:\n  web:\n    image: node:22\n    env_file: .env\n  db:\n    image: postgres:16\n",
-      "README.md": "# Shop",
-      "node_modules/tool/compose.yaml": "services:\n  stray:\n    image: redis\n",
-    };
-    for (const [path, text] of Object.entries(files)) {
-      mkdirSync(dirname(testInfo.outputPath("shop", path)), { recursive: true });
-      writeFileSync(testInfo.outputPath("shop", path), text);
-    }
-    // A script can't create a folder entry, so the browser performs the drop.
-    const browser = await page.context().newCDPSession(page);
-    const data = { items: [], files: [testInfo.outputPath("shop")], dragOperationsMask: 1 };
-    const drag = (type: "dragEnter" | "dragOver" | "drop") =>
-      browser.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
-    // A real drag repeats its events, and the browser drops only after the page accepts one.
-    await expect(async () => {
-      await drag("dragEnter");
-      await drag("dragOver");
-      await expect(page.getByText(/^Drop /)).toBeVisible({ timeout: 500 });
-    }).toPass();
-    await drag("dragOver");
-    await drag("drop");
-    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/web/, /db/]);
-    await expect(list(page, "Warnings")).toContainText(".env");
-  });
-
-  await test.step("the missing file adds its connection", async () => {
-    const pendingChooser = page.waitForEvent("filechooser");
-    await preview(page).getByRole("button", { name: "choose more files" }).click();
-    const buffer = Buffer.from(`DB_HOST=db\nAPP_TOKEN=${secrets[2]}\n`);
-    await (await pendingChooser).setFiles({ name: ".env", mimeType: "text/plain", buffer });
-    await expect(list(page, "Found")).toContainText("1 connection");
-    await expect(list(page, "Warnings")).toHaveCount(0);
-    await expectNoSecrets(page);
-  });
-
-  await test.step("a broken file names its line and changes nothing", async () => {
-    await dropFile(page, "compose.override.yaml", "services:\n  web:\n    image: node:22\n    ports: [80\n");
-    await expect(preview(page).getByRole("status")).toContainText(/^compose\.override\.yaml, line \d: /);
-    await expect(list(page, "Found").getByRole("listitem")).toHaveCount(2);
-    await page.keyboard.press("Escape");
-  });
-
-  await test.step("text that's pasted on the home page offers each of its diagrams", async () => {
-    const chart = (title: string, body: string) => `## ${title}\n\n\`\`\`mermaid\nflowchart LR\n${body}\n\`\`\`\n`;
-    await pasteText(page, chart("Shop", "web --> api --> postgres") + chart("Search", "indexer --> elasticsearch"));
-    await expect(list(page, "Found")).toContainText("postgres");
-    await preview(page).getByLabel("Page").selectOption({ index: 1 });
-    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/indexer/i, /elasticsearch/i]);
-    await page.keyboard.press("Escape");
-  });
-
-  await test.step("a slow import can be canceled", async () => {
-    await page.context().route(/\/import\.worker-[\w-]+\.js$/, () => {});
-    await dropFile(page, "compose.yaml", compose);
-    const progress = page.getByRole("region", { name: "Import progress" });
-    await progress.getByRole("button", { name: "Cancel" }).click();
-    await expect(progress).toHaveCount(0);
-    await expect(page.getByRole("dialog")).toHaveCount(0);
-    expect(await storedDesigns(page)).toEqual([]);
-  });
 });
 
 test("an environment asks for the folder with its modules", async ({ page }, testInfo) => {
@@ -326,12 +261,80 @@ test("a load test result calibrates a design in one undo step", async ({ page })
   });
 });
 
-test("a diagram without lines gives the next step after a rate", async ({ page }) => {
+test("a rate, a folder, added files, and pages change the preview", async ({ page }, testInfo) => {
   await openHome(page);
-  await dropFile(page, "boxes.mmd", "flowchart LR\n  Users\n  API\n");
-  await expect(preview(page)).toContainText("Enter a rate");
-  await page.getByLabel("Peak requests per second").fill("200");
-  await page.keyboard.press("Tab");
-  await expect(preview(page)).not.toContainText("Enter a rate");
-  await expect(preview(page)).toContainText("connect its components");
+
+  await test.step("a diagram without lines gives the next step after a rate", async () => {
+    await dropFile(page, "boxes.mmd", "flowchart LR\n  Users\n  API\n");
+    await expect(preview(page)).toContainText("Enter a rate");
+    await page.getByLabel("Peak requests per second").fill("200");
+    await page.keyboard.press("Tab");
+    await expect(preview(page)).not.toContainText("Enter a rate");
+    await expect(preview(page)).toContainText("connect its components");
+  });
+
+  await preview(page).getByRole("button", { name: "Cancel" }).click();
+  await expect(preview(page)).toHaveCount(0);
+  await test.step("a dropped folder is read without its dependencies", async () => {
+    const files = {
+      "compose.yaml": "services:\n  web:\n    image: node:22\n    env_file: .env\n  db:\n    image: postgres:16\n",
+      "README.md": "# Shop",
+      "node_modules/tool/compose.yaml": "services:\n  stray:\n    image: redis\n",
+    };
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(testInfo.outputPath("shop", path)), { recursive: true });
+      writeFileSync(testInfo.outputPath("shop", path), text);
+    }
+    // A script can't create a folder entry, so the browser performs the drop.
+    const browser = await page.context().newCDPSession(page);
+    const data = { items: [], files: [testInfo.outputPath("shop")], dragOperationsMask: 1 };
+    const drag = (type: "dragEnter" | "dragOver" | "drop") =>
+      browser.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+    // A real drag repeats its events, and the browser drops only after the page accepts one.
+    await expect(async () => {
+      await drag("dragEnter");
+      await drag("dragOver");
+      await expect(page.getByText(/^Drop /)).toBeVisible({ timeout: 500 });
+    }).toPass();
+    await drag("dragOver");
+    await drag("drop");
+    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/web/, /db/]);
+    await expect(list(page, "Warnings")).toContainText(".env");
+  });
+
+  await test.step("the missing file adds its connection", async () => {
+    const pendingChooser = page.waitForEvent("filechooser");
+    await preview(page).getByRole("button", { name: "choose more files" }).click();
+    const buffer = Buffer.from(`DB_HOST=db\nAPP_TOKEN=${secrets[2]}\n`);
+    await (await pendingChooser).setFiles({ name: ".env", mimeType: "text/plain", buffer });
+    await expect(list(page, "Found")).toContainText("1 connection");
+    await expect(list(page, "Warnings")).toHaveCount(0);
+    await expectNoSecrets(page);
+  });
+
+  await test.step("a broken file names its line and changes nothing", async () => {
+    await dropFile(page, "compose.override.yaml", "services:\n  web:\n    image: node:22\n    ports: [80\n");
+    await expect(preview(page).getByRole("status")).toContainText(/^compose\.override\.yaml, line \d: /);
+    await expect(list(page, "Found").getByRole("listitem")).toHaveCount(2);
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("text that's pasted on the home page offers each of its diagrams", async () => {
+    const chart = (title: string, body: string) => `## ${title}\n\n\`\`\`mermaid\nflowchart LR\n${body}\n\`\`\`\n`;
+    await pasteText(page, chart("Shop", "web --> api --> postgres") + chart("Search", "indexer --> elasticsearch"));
+    await expect(list(page, "Found")).toContainText("postgres");
+    await preview(page).getByLabel("Page").selectOption({ index: 1 });
+    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/indexer/i, /elasticsearch/i]);
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("a slow import can be canceled", async () => {
+    await page.context().route(/\/import\.worker-[\w-]+\.js$/, () => {});
+    await dropFile(page, "compose.yaml", compose);
+    const progress = page.getByRole("region", { name: "Import progress" });
+    await progress.getByRole("button", { name: "Cancel" }).click();
+    await expect(progress).toHaveCount(0);
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    expect(await storedDesigns(page)).toEqual([]);
+  });
 });

@@ -97,22 +97,38 @@ test("the reference solution meets its last condition after its database gets mo
   await expect(button(page, /^Met: The whole cache is lost/)).toBeVisible();
 });
 
-test("the report has diagrams but no private notes, and reopens as a design", async ({ page }) => {
+test("a report and a custom question open from files, and a corrupt recording is rejected", async ({ page }) => {
   await openRecording(page);
-  await pressButton(page, "Export");
-  await expectAccessible(page, "the export dialog", "dialog");
-  const exportText = async (name: string) =>
-    (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
-  const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
-  expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([4, 4]);
-  for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Mid.*Next steps.*Reference design/s);
-  for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
-    expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
-  expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
-  await page.keyboard.press("Escape");
-  await dropFile(page, "Short links.html", html);
-  await expect(designName(page)).toHaveValue("Short links");
-  await expect(componentNode(page, "Click counter")).toBeVisible();
+
+  await test.step("the report has diagrams but no private notes, and reopens as a design", async () => {
+    await pressButton(page, "Export");
+    await expectAccessible(page, "the export dialog", "dialog");
+    const exportText = async (name: string) =>
+      (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
+    const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
+    expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([4, 4]);
+    for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Mid.*Next steps.*Reference design/s);
+    for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
+      expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
+    expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
+    await page.keyboard.press("Escape");
+    await dropFile(page, "Short links.html", html);
+    await expect(designName(page)).toHaveValue("Short links");
+    await expect(componentNode(page, "Click counter")).toBeVisible();
+  });
+
+  await test.step("a custom question opens from a file, and a corrupt recording reports the path of its error", async () => {
+    await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
+    await expect(page.getByRole("dialog")).toContainText("$.events[2].topic");
+    await page.keyboard.press("Escape");
+    const chat = readFileSync(
+      new URL("../../src/features/interview/model/questions/chat.question.json", import.meta.url),
+      "utf8",
+    );
+    await dropFile(page, "ours.question.json", JSON.stringify({ ...JSON.parse(chat), title: "Our own chat" }));
+    await pressButton(page.getByRole("dialog"), "Start");
+    await expect(designName(page)).toHaveValue("Our own chat");
+  });
 });
 
 test("importing a backup restores a running interview and a goal, and a second import adds nothing", async ({
@@ -168,21 +184,6 @@ test("importing a backup restores a running interview and a goal, and a second i
     await expect(page.getByLabel(/^Add a note/)).toBeVisible();
   });
   await other.close();
-});
-
-test("a custom question opens from a file, and a corrupt recording reports the path of its error", async ({ page }) => {
-  await page.goto("/");
-  await expect(button(page, /^Blank canvas/)).toBeVisible();
-  await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
-  await expect(page.getByRole("dialog")).toContainText("$.events[2].topic");
-  await page.keyboard.press("Escape");
-  const chat = readFileSync(
-    new URL("../../src/features/interview/model/questions/chat.question.json", import.meta.url),
-    "utf8",
-  );
-  await dropFile(page, "ours.question.json", JSON.stringify({ ...JSON.parse(chat), title: "Our own chat" }));
-  await pressButton(page.getByRole("dialog"), "Start");
-  await expect(designName(page)).toHaveValue("Our own chat");
 });
 
 test("if the disk is full, drawing still works and the recording can be downloaded", async ({

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { expectNoViolations } from "./support/accessibility.ts";
 import { captureDownload, clickMenuItem } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -9,6 +10,7 @@ test("the model accuracy page lists each model's error, sorts by it, and downloa
   await expect(page).toHaveTitle(/^Model accuracy/);
   const stations = page.getByRole("group", { name: "Stations: error by model" });
   await expect(stations.getByRole("row", { name: /M\/M\/c mean queueing delay/ })).toBeVisible();
+  await expectNoViolations(page, "model accuracy");
   const errors = stations.getByRole("columnheader", { name: "Max error" });
   await errors.getByRole("button").click();
   await expect(errors).toHaveAttribute("aria-sort", /ascending|descending/);

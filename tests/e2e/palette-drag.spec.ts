@@ -2,9 +2,32 @@ import type { Locator } from "@playwright/test";
 import { boxOf, componentNodes, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
-test("components can be dragged from the palette and then selected", async ({ page }) => {
+test("components from the palette can be placed by click or by drag, and then selected", async ({ page }) => {
   await openEmptyDesign(page);
+
+  await test.step("a component picked from the palette follows the pointer, and Shift-click places several", async () => {
+    const entry = page.getByLabel("Component palette").getByRole("button", { name: "Queue", exact: true });
+    await entry.click();
+    const preview = page.locator("[class*=_carried_]");
+    await expect(preview).toBeHidden();
+    await page.mouse.move(460, 200);
+    const { x, y, width, height } = await boxOf(preview);
+    expect([Math.round(x + width / 2), Math.round(y + height / 2)]).toEqual([460, 200]);
+
+    await page.keyboard.down("Shift");
+    await page.mouse.click(460, 200);
+    await page.mouse.click(460, 320);
+    await page.keyboard.up("Shift");
+    await expect(entry).toHaveAttribute("aria-pressed", "true");
+    await page.mouse.click(460, 440);
+    await expect(entry).toHaveAttribute("aria-pressed", "false");
+    await expect(preview).toHaveCount(0);
+    for (const name of ["Queue", "Queue 2", "Queue 3"]) await expect(componentNode(page, name)).toBeVisible();
+  });
+
+  await clearDesign(page);
   const palette = page.getByLabel("Component palette");
   const list = page.getByRole("region", { name: "All components" });
   const button = (parent: Locator, name: string) => parent.getByRole("button", { name, exact: true });

@@ -4,6 +4,7 @@ import { componentNodes, openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, savedIndicator } from "./support/editor.ts";
 import { expectOutline, outlineEntry } from "./support/screen-reader.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
 // Reduced motion makes viewport changes instant.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -99,53 +100,56 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
   });
 });
 
-test("a three-tier design can be built by keyboard from the suggested next components", async ({ page }) => {
-  await openEmptyDesign(page);
-  await page.keyboard.press("o");
-  await page.keyboard.press("Enter");
-  await expect(page.locator(".react-flow__node input")).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expectOutline(page, ["Client, client"]);
-  for (const count of [2, 3]) {
-    await page.keyboard.press("Control+ArrowRight");
-    await expect(page.getByRole("combobox", { name: /^Suggested after / })).toBeFocused();
-    await page.keyboard.press("Enter");
-    await expect(componentNodes(page)).toHaveCount(count);
-    await expect(page.locator(".react-flow__node input")).toBeFocused();
-    await page.keyboard.press("Enter");
-  }
-  await expectOutline(page, [
-    "Client, client",
-    "Client to Service",
-    "Service, service",
-    "Service to Relational database",
-    "Relational database",
-  ]);
-});
-
-test("the screen reader list includes text after a reload, and components added from the command palette", async ({
+test("the screen reader list includes suggested components, text, and components from the command palette", async ({
   page,
 }) => {
   await openEmptyDesign(page);
-  await page.keyboard.press("t");
-  await page.keyboard.press("Enter");
-  await page.keyboard.type("No seat is sold twice");
-  await page.keyboard.press("Escape");
-  await expectOutline(page, ["Text: No seat is sold twice"]);
-  await expect(savedIndicator(page)).toBeVisible();
-  await page.reload();
-  await expectOutline(page, ["Text: No seat is sold twice"]);
-  await page.keyboard.press("Control+z");
-  await expectOutline(page, []);
-  for (const query of ["redis", "rabbit"]) {
-    await page.keyboard.press("Control+k");
-    await page.keyboard.type(query);
+
+  await test.step("a three-tier design can be built by keyboard from the suggested next components", async () => {
+    await page.keyboard.press("o");
     await page.keyboard.press("Enter");
     await expect(page.locator(".react-flow__node input")).toBeFocused();
     await page.keyboard.press("Enter");
-  }
-  await expect(outlineEntry(page, "Redis, cache")).toBeAttached();
-  await expect(outlineEntry(page, "RabbitMQ")).toBeAttached();
+    await expectOutline(page, ["Client, client"]);
+    for (const count of [2, 3]) {
+      await page.keyboard.press("Control+ArrowRight");
+      await expect(page.getByRole("combobox", { name: /^Suggested after / })).toBeFocused();
+      await page.keyboard.press("Enter");
+      await expect(componentNodes(page)).toHaveCount(count);
+      await expect(page.locator(".react-flow__node input")).toBeFocused();
+      await page.keyboard.press("Enter");
+    }
+    await expectOutline(page, [
+      "Client, client",
+      "Client to Service",
+      "Service, service",
+      "Service to Relational database",
+      "Relational database",
+    ]);
+  });
+
+  await test.step("text after a reload, and components from the command palette", async () => {
+    await clearDesign(page);
+    await page.keyboard.press("t");
+    await page.keyboard.press("Enter");
+    await page.keyboard.type("No seat is sold twice");
+    await page.keyboard.press("Escape");
+    await expectOutline(page, ["Text: No seat is sold twice"]);
+    await expect(savedIndicator(page)).toBeVisible();
+    await page.reload();
+    await expectOutline(page, ["Text: No seat is sold twice"]);
+    await page.keyboard.press("Control+z");
+    await expectOutline(page, []);
+    for (const query of ["redis", "rabbit"]) {
+      await page.keyboard.press("Control+k");
+      await page.keyboard.type(query);
+      await page.keyboard.press("Enter");
+      await expect(page.locator(".react-flow__node input")).toBeFocused();
+      await page.keyboard.press("Enter");
+    }
+    await expect(outlineEntry(page, "Redis, cache")).toBeAttached();
+    await expect(outlineEntry(page, "RabbitMQ")).toBeAttached();
+  });
 });
 
 const shop = [
@@ -153,33 +157,34 @@ const shop = [
   "pg # no seat is sold twice",
 ];
 
-test("the screen reader list names and navigates to every item, including offscreen ones", async ({ page }) => {
-  await openEmptyDesign(page);
-  await draw(page, ...shop);
-  await page.keyboard.press("Control+a");
-  // At maximum zoom, offscreen components are removed from the DOM.
-  for (let count = 0; count < 12; count++) await page.keyboard.press("Control+=");
-  await expect.poll(() => componentNodes(page).count()).toBeLessThan(11);
-  for (const name of ["Fans", "CDN", "Amazon SES", "Note on PostgreSQL: no seat is sold twice"]) {
-    await expect(outlineEntry(page, name).first()).toBeAttached();
-  }
-  await expect(page.getByRole("navigation", { name: "Canvas items" }).getByRole("link")).toHaveCount(22);
-  for (const name of ["Amazon SES", "Fans"]) {
-    await outlineEntry(page, `${name}, `).focus();
-    await page.keyboard.press("Enter");
-    await expect(componentNode(page, name)).toBeFocused();
-    await expect(componentNode(page, name)).toBeInViewport();
-  }
-});
-
-test("the canvas has no accessibility violations, with and without metrics", async ({ page }) => {
+test("a large diagram is accessible, and the screen reader list reaches every item", async ({ page }) => {
   test.slow();
   await openEmptyDesign(page);
   await draw(page, ...shop);
-  await expect(componentNodes(page)).toHaveCount(11);
-  await expect(outlineEntry(page, "Fans, ")).toBeAttached();
-  await expectNoViolations(page, "without metrics");
-  await draw(page, "fans 1k/s");
-  await expect(componentNode(page, "Fans")).toHaveAccessibleName(/per second/);
-  await expectNoViolations(page, "with metrics");
+
+  await test.step("the canvas has no accessibility violations, with and without metrics", async () => {
+    await expect(componentNodes(page)).toHaveCount(11);
+    await expect(outlineEntry(page, "Fans, ")).toBeAttached();
+    await expectNoViolations(page, "without metrics");
+    await draw(page, "fans 1k/s");
+    await expect(componentNode(page, "Fans")).toHaveAccessibleName(/per second/);
+    await expectNoViolations(page, "with metrics");
+  });
+
+  await test.step("the screen reader list names and navigates to every item, including offscreen ones", async () => {
+    await page.keyboard.press("Control+a");
+    // At maximum zoom, offscreen components are removed from the DOM.
+    for (let count = 0; count < 12; count++) await page.keyboard.press("Control+=");
+    await expect.poll(() => componentNodes(page).count()).toBeLessThan(11);
+    for (const name of ["Fans", "CDN", "Amazon SES", "Note on PostgreSQL: no seat is sold twice"]) {
+      await expect(outlineEntry(page, name).first()).toBeAttached();
+    }
+    await expect(page.getByRole("navigation", { name: "Canvas items" }).getByRole("link")).toHaveCount(22);
+    for (const name of ["Amazon SES", "Fans"]) {
+      await outlineEntry(page, `${name}, `).focus();
+      await page.keyboard.press("Enter");
+      await expect(componentNode(page, name)).toBeFocused();
+      await expect(componentNode(page, name)).toBeInViewport();
+    }
+  });
 });

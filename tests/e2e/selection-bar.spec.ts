@@ -3,6 +3,7 @@ import { analysisButton, boxOf, componentNodes, connections, openEmptyDesign, pa
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { dragBetween, drawBox, setStyle, styleBar } from "./support/style.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
 // The selection toolbar has a component's settings only if the analysis pane is closed, as it is in a design without traffic.
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -41,33 +42,6 @@ test("the selection toolbar offers common actions and covers no component", asyn
   await expect(bar.getByRole("button", { name: "Settings" })).toHaveCount(0);
 });
 
-test("the selection toolbar aligns components and groups them in a region", async ({ page }) => {
-  await openEmptyDesign(page);
-  await pasteText(page, "api -> redis, pg");
-  await page.keyboard.press("Escape");
-  const [api, database] = [componentNode(page, "API"), componentNode(page, "PostgreSQL")];
-  await api.click();
-  await database.click({ modifiers: ["Shift"] });
-  const verticalOffset = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
-  expect(await verticalOffset()).toBeGreaterThan(20);
-  await styleBar(page).getByRole("button", { name: "Arrange" }).click();
-  const bar = page.getByRole("dialog", { name: "Arrange" });
-  await expect(bar.getByRole("button", { name: "Distribute horizontally" })).toBeDisabled();
-  await bar.getByRole("button", { name: "Align bottom" }).click();
-  await expect.poll(verticalOffset).toBeLessThan(1);
-  await expect(bar).toBeVisible();
-  await bar.getByRole("button", { name: /^Group/ }).click();
-  const outlined = page.waitForFunction(() => document.querySelectorAll("[data-taken-in]").length === 2);
-  await page.getByRole("menuitem", { name: /^Region/ }).click();
-  await outlined;
-  await expect(page.getByRole("button", { name: /^Undo.*region around 2 components/ })).toBeEnabled();
-  await expect(page.getByLabel("Name of Region", { exact: true })).toBeFocused();
-  await page.keyboard.press("Enter");
-  await styleBar(page).getByRole("button", { name: "Container type: Region" }).click();
-  await page.getByRole("menuitemcheckbox", { name: "Frame" }).click();
-  await expect(styleBar(page).getByRole("button", { name: "Container type: Frame" })).toBeVisible();
-});
-
 test("the inspector offers a type for a plain box, and can use its note as the rationale", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
@@ -84,34 +58,64 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   );
 });
 
-test("drawn shapes connect from inside their border, take a style, and move along an axis", async ({ page }) => {
+test("the selection toolbar styles, aligns, and groups items", async ({ page }) => {
   await openEmptyDesign(page);
-  await drawBox(page, "Component", { x: 200, y: 200 }, { x: 360, y: 440 }, "Edge");
-  await drawBox(page, "Diamond", { x: 600, y: 360 }, { x: 760, y: 520 }, "Valid");
-  const diamond = componentNodes(page).last();
-  expect(await boxOf(componentNodes(page).first())).toMatchObject({ width: 160, height: 240 });
-  const start = await boxOf(diamond);
 
-  await page.keyboard.down("Shift");
-  await dragBetween(page, { x: 680, y: 440 }, { x: 760, y: 470 });
-  await page.keyboard.up("Shift");
-  await expect.poll(() => boxOf(diamond)).toEqual({ ...start, x: start.x + 80 });
-  await expect(diamond).toHaveClass(/selected/);
+  await test.step("drawn shapes connect from inside their border, take a style, and move along an axis", async () => {
+    await drawBox(page, "Component", { x: 200, y: 200 }, { x: 360, y: 440 }, "Edge");
+    await drawBox(page, "Diamond", { x: 600, y: 360 }, { x: 760, y: 520 }, "Valid");
+    const diamond = componentNodes(page).last();
+    expect(await boxOf(componentNodes(page).first())).toMatchObject({ width: 160, height: 240 });
+    const start = await boxOf(diamond);
 
-  await dragBetween(page, { x: start.x + 122, y: start.y + 42 }, { x: 280, y: 300 });
-  await expect(connections(page)).toHaveCount(1);
-  await setStyle(page, "Color", "Orange");
-  const barBox = await boxOf(styleBar(page));
-  await setStyle(page, "Line shape", "Curved");
-  expect(await boxOf(styleBar(page))).toEqual(barBox);
+    await page.keyboard.down("Shift");
+    await dragBetween(page, { x: 680, y: 440 }, { x: 760, y: 470 });
+    await page.keyboard.up("Shift");
+    await expect.poll(() => boxOf(diamond)).toEqual({ ...start, x: start.x + 80 });
+    await expect(diamond).toHaveClass(/selected/);
 
-  await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Enter");
-  await expect(styleBar(page).getByRole("button", { pressed: true })).toHaveAccessibleName("Violet");
-  await page.keyboard.press("Tab");
-  await expect(styleBar(page).locator(":focus")).toHaveCount(0);
-  await diamond.focus();
-  await expect(styleBar(page)).toBeVisible();
-  await page.keyboard.press("F6");
-  await expect(styleBar(page).getByRole("button").first()).toBeFocused();
+    await dragBetween(page, { x: start.x + 122, y: start.y + 42 }, { x: 280, y: 300 });
+    await expect(connections(page)).toHaveCount(1);
+    await setStyle(page, "Color", "Orange");
+    const barBox = await boxOf(styleBar(page));
+    await setStyle(page, "Line shape", "Curved");
+    expect(await boxOf(styleBar(page))).toEqual(barBox);
+
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("Enter");
+    await expect(styleBar(page).getByRole("button", { pressed: true })).toHaveAccessibleName("Violet");
+    await page.keyboard.press("Tab");
+    await expect(styleBar(page).locator(":focus")).toHaveCount(0);
+    await diamond.focus();
+    await expect(styleBar(page)).toBeVisible();
+    await page.keyboard.press("F6");
+    await expect(styleBar(page).getByRole("button").first()).toBeFocused();
+  });
+
+  await test.step("the selection toolbar aligns components and groups them in a region", async () => {
+    await clearDesign(page);
+    await pasteText(page, "api -> redis, pg");
+    await page.keyboard.press("Escape");
+    const [api, database] = [componentNode(page, "API"), componentNode(page, "PostgreSQL")];
+    await api.click();
+    await database.click({ modifiers: ["Shift"] });
+    const verticalOffset = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
+    expect(await verticalOffset()).toBeGreaterThan(20);
+    await styleBar(page).getByRole("button", { name: "Arrange" }).click();
+    const bar = page.getByRole("dialog", { name: "Arrange" });
+    await expect(bar.getByRole("button", { name: "Distribute horizontally" })).toBeDisabled();
+    await bar.getByRole("button", { name: "Align bottom" }).click();
+    await expect.poll(verticalOffset).toBeLessThan(1);
+    await expect(bar).toBeVisible();
+    await bar.getByRole("button", { name: /^Group/ }).click();
+    const outlined = page.waitForFunction(() => document.querySelectorAll("[data-taken-in]").length === 2);
+    await page.getByRole("menuitem", { name: /^Region/ }).click();
+    await outlined;
+    await expect(page.getByRole("button", { name: /^Undo.*region around 2 components/ })).toBeEnabled();
+    await expect(page.getByLabel("Name of Region", { exact: true })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await styleBar(page).getByRole("button", { name: "Container type: Region" }).click();
+    await page.getByRole("menuitemcheckbox", { name: "Frame" }).click();
+    await expect(styleBar(page).getByRole("button", { name: "Container type: Frame" })).toBeVisible();
+  });
 });

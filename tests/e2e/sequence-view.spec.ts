@@ -32,40 +32,43 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
 
 const payment = "Order service to Payment service";
 
-test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
+test("edits calls by keyboard, with undo", async ({ page }) => {
   await openCheckout(page);
-  await press(page, "Tab", "Shift+S");
-  await expect(call(page, /^Step 1\b/)).toBeFocused();
-  const before = await meanMs(page);
-  const index = await call(page, payment).evaluate((row) => [...(row.parentElement?.children ?? [])].indexOf(row));
-  await press(page, ...Array<string>(index).fill("ArrowDown"), "p");
-  await expect(call(page, `${payment}, in parallel`)).toBeFocused();
-  await expect.poll(() => meanMs(page)).toBeLessThan(before);
-  await press(page, "Control+z");
-  await expect.poll(() => meanMs(page)).toBe(before);
-  await expect(call(page, payment)).toBeFocused();
 
-  await press(page, "Control+a");
-  await expect(page.getByText("To use “Select all”, switch to Diagram.")).toBeVisible();
-  await press(page, "Escape");
-  await expect(page.getByRole("radio", { name: "Diagram" })).toBeChecked();
-  await press(page, "Escape");
-  await expect(region(page, "Selected journey")).toBeHidden();
-  await expect(journeyRow(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
-});
+  await test.step("makes two calls parallel and undoes it by keyboard", async () => {
+    await press(page, "Tab", "Shift+S");
+    await expect(call(page, /^Step 1\b/)).toBeFocused();
+    const before = await meanMs(page);
+    const index = await call(page, payment).evaluate((row) => [...(row.parentElement?.children ?? [])].indexOf(row));
+    await press(page, ...Array<string>(index).fill("ArrowDown"), "p");
+    await expect(call(page, `${payment}, in parallel`)).toBeFocused();
+    await expect.poll(() => meanMs(page)).toBeLessThan(before);
+    await press(page, "Control+z");
+    await expect.poll(() => meanMs(page)).toBe(before);
+    await expect(call(page, payment)).toBeFocused();
 
-test("creates a call's target in one undo step, and shrinks to fit it", async ({ page }) => {
-  await openCheckout(page);
-  await page.getByRole("radio", { name: "Sequence" }).click();
-  await call(page, payment).press("a");
-  await page.getByPlaceholder("Order service calls…").fill("Voucher service");
-  await press(page, "Enter");
-  const added = call(page, "Order service to Voucher service");
-  await expect(added).toBeFocused();
-  await expect(added).toBeInViewport({ ratio: 0.99 });
-  await press(page, "Control+z", "Escape");
-  await expect(componentNode(page, "Stripe")).toBeVisible();
-  await expect(componentNode(page, "Voucher service")).toHaveCount(0);
+    await press(page, "Control+a");
+    await expect(page.getByText("To use “Select all”, switch to Diagram.")).toBeVisible();
+    await press(page, "Escape");
+    await expect(page.getByRole("radio", { name: "Diagram" })).toBeChecked();
+    await press(page, "Escape");
+    await expect(region(page, "Selected journey")).toBeHidden();
+    await expect(journeyRow(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
+  });
+
+  await test.step("creates a call's target in one undo step, and shrinks to fit it", async () => {
+    await journeyRow(page, "Checkout").press("Enter");
+    await page.getByRole("radio", { name: "Sequence" }).click();
+    await call(page, payment).press("a");
+    await page.getByPlaceholder("Order service calls…").fill("Voucher service");
+    await press(page, "Enter");
+    const added = call(page, "Order service to Voucher service");
+    await expect(added).toBeFocused();
+    await expect(added).toBeInViewport({ ratio: 0.99 });
+    await press(page, "Control+z", "Escape");
+    await expect(componentNode(page, "Stripe")).toBeVisible();
+    await expect(componentNode(page, "Voucher service")).toHaveCount(0);
+  });
 });
 
 test("offers Handled by if a journey's service is deleted", async ({ page }) => {

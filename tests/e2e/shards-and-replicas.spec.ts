@@ -3,9 +3,63 @@ import { componentNodes, connections, drag, openEmptyDesign, settledBoxOf } from
 import { componentNode, designName, runCommand, storedDesign, utilization } from "./support/editor.ts";
 import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
+import { clearDesign } from "./support/undo.ts";
 
-test("shards, replicates, and expands a database", async ({ page }) => {
+test("a database gets shards and replicas from the palette and the inspector, and expands to show them", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
+
+  await quickAdd(page, "users reads 12k/s -> api -> orders db");
+  await expect.poll(() => utilization(page, "Orders DB")).toBe(214);
+  const palette = page.getByLabel("Component palette");
+  const canvas = page.locator(".react-flow");
+  const targets = page.locator("[data-database-target]");
+  const offer = canvas.getByRole("button", { name: "Make this a shard of Orders DB" });
+  const { x, y } = await settledBoxOf(componentNode(page, "Orders DB"));
+
+  await test.step("a drag highlights the database, and a drop beside it is accepted by keyboard", async () => {
+    await palette.getByRole("button", { name: "Shard", exact: true }).hover();
+    await page.mouse.down();
+    await page.mouse.move(x, y + 180, { steps: 4 });
+    await expect(targets).toHaveAttribute("data-database-target", "orders-db");
+    await page.mouse.up();
+    await expect(targets).toHaveCount(0);
+    await canvas.locator("input:focus, textarea:focus").press("Enter");
+    await expect(componentNode(page, "Shard")).toBeFocused();
+    await page.keyboard.press("Tab");
+    await expect(offer).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
+    await expect(componentNode(page, "Orders DB")).toBeFocused();
+    await page.keyboard.press("Control+z");
+  });
+
+  await test.step("accepting removes a mistaken connection, in one undo step", async () => {
+    await componentNode(page, "API").click();
+    await runCommand(page, "Connect to component");
+    await page.getByRole("option", { name: /^Shard/ }).click();
+    await expect(connections(page)).toHaveCount(3);
+    await offer.click();
+    await expect(connections(page)).toHaveCount(2);
+    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
+    await page.keyboard.press("Control+z");
+    await expect(connections(page)).toHaveCount(3);
+    await expect.poll(() => utilization(page, "Orders DB")).toBe(214);
+  });
+
+  await test.step("the inspector keeps the offer for a replica that was added by click", async () => {
+    await componentNode(page, "API").click();
+    await palette.getByRole("button", { name: "Read replica" }).click();
+    await page.mouse.click(x, y - 120);
+    await expect(componentNodes(page)).toHaveCount(5);
+    await inspectorPane(page).getByRole("button", { name: "Make this a replica of Orders DB" }).click();
+    await expect(inspectorPane(page).getByRole("textbox", { name: "Replicas", exact: true })).toHaveValue("1");
+    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
+    await expect(componentNodes(page)).toHaveCount(4);
+  });
+
+  await clearDesign(page);
   await quickAdd(page, "users reads 2k/s -> api x8 -> database");
   const database = componentNode(page, "Database");
   const inspector = inspectorPane(page);
@@ -54,7 +108,6 @@ test("shards, replicates, and expands a database", async ({ page }) => {
   });
 
   await test.step("Shard and Read replica from the palette become part of the database", async () => {
-    const palette = page.getByLabel("Component palette");
     const box = await settledBoxOf(database);
     await palette.getByRole("button", { name: "Shard", exact: true }).hover();
     await page.mouse.down();
@@ -67,57 +120,5 @@ test("shards, replicates, and expands a database", async ({ page }) => {
     await database.press("Shift+E");
     await expect(shards).toHaveCount(0);
     expect(await storedPositions()).toHaveLength(3);
-  });
-});
-
-test("offers to add a nearby or connected shard or replica to the database", async ({ page }) => {
-  await openEmptyDesign(page);
-  await quickAdd(page, "users reads 12k/s -> api -> orders db");
-  await expect.poll(() => utilization(page, "Orders DB")).toBe(214);
-  const palette = page.getByLabel("Component palette");
-  const canvas = page.locator(".react-flow");
-  const targets = page.locator("[data-database-target]");
-  const offer = canvas.getByRole("button", { name: "Make this a shard of Orders DB" });
-  const { x, y } = await settledBoxOf(componentNode(page, "Orders DB"));
-
-  await test.step("a drag highlights the database, and a drop beside it is accepted by keyboard", async () => {
-    await palette.getByRole("button", { name: "Shard", exact: true }).hover();
-    await page.mouse.down();
-    await page.mouse.move(x, y + 180, { steps: 4 });
-    await expect(targets).toHaveAttribute("data-database-target", "orders-db");
-    await page.mouse.up();
-    await expect(targets).toHaveCount(0);
-    await canvas.locator("input:focus, textarea:focus").press("Enter");
-    await expect(componentNode(page, "Shard")).toBeFocused();
-    await page.keyboard.press("Tab");
-    await expect(offer).toBeFocused();
-    await page.keyboard.press("Enter");
-    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
-    await expect(componentNode(page, "Orders DB")).toBeFocused();
-    await page.keyboard.press("Control+z");
-  });
-
-  await test.step("accepting removes a mistaken connection, in one undo step", async () => {
-    await componentNode(page, "API").click();
-    await runCommand(page, "Connect to component");
-    await page.getByRole("option", { name: /^Shard/ }).click();
-    await expect(connections(page)).toHaveCount(3);
-    await offer.click();
-    await expect(connections(page)).toHaveCount(2);
-    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
-    await page.keyboard.press("Control+z");
-    await expect(connections(page)).toHaveCount(3);
-    await expect.poll(() => utilization(page, "Orders DB")).toBe(214);
-  });
-
-  await test.step("the inspector keeps the offer for a replica that was added by click", async () => {
-    await componentNode(page, "API").click();
-    await palette.getByRole("button", { name: "Read replica" }).click();
-    await page.mouse.click(x, y - 120);
-    await expect(componentNodes(page)).toHaveCount(5);
-    await inspectorPane(page).getByRole("button", { name: "Make this a replica of Orders DB" }).click();
-    await expect(inspectorPane(page).getByRole("textbox", { name: "Replicas", exact: true })).toHaveValue("1");
-    await expect.poll(() => utilization(page, "Orders DB")).toBe(107);
-    await expect(componentNodes(page)).toHaveCount(4);
   });
 });

@@ -14,6 +14,7 @@ import {
   loadSlider,
   openTemplate,
   runCommand,
+  runCommandWhenAnalyzed,
   storedDesigns,
   utilization,
 } from "./support/editor.ts";
@@ -186,22 +187,6 @@ test("the HTML report opens from disk, makes no network requests, and works by k
   await context.close();
 });
 
-test("the shortcuts dialog links to the manual, and manual pages link to each other", async ({ page }) => {
-  await openTemplate(page, title);
-  await runCommand(page, "Keyboard shortcuts");
-  await page.goto(
-    await page.getByRole("link", { name: "The manual" }).evaluate((link: HTMLAnchorElement) => link.href),
-  );
-  await page.getByRole("link", { name: "Export and share" }).click();
-  await expect(page.getByRole("cell", { name: "Excalidraw", exact: true })).toBeVisible();
-  await expect(page.getByRole("main")).not.toContainText(/<!--|\]\(/);
-  await page.getByRole("link", { name: "Plimsoll at the link's URL" }).click();
-  await expect(page).toHaveTitle("Self-hosting – Plimsoll");
-  await expectAccessible(page, "a manual page");
-  await page.goto("/#/manual/nothing");
-  await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();
-});
-
 test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables", async ({ page }) => {
   await openShareTab(page, "Other tools");
   await press(page, "Copy for GitHub");
@@ -212,7 +197,7 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await dropFile(page, name, bytes.toString().replace('label="Read balancer', 'label="Spreader'));
   await expect(componentNode(page, "Spreader")).toHaveAccessibleName(/per second/);
   await expect(designName(page)).toHaveValue(title);
-  await runCommand(page, "Copy description");
+  await runCommandWhenAnalyzed(page, "Copy description");
   await expect.poll(() => readClipboard(page)).toMatch(/meets all 4\sSLOs.*\nSpreader: .* utilization → /s);
   const section = await openSection(page, "Utilization by component");
   await section.getByRole("button", { name: /^Show \d+ more/ }).click();
@@ -220,55 +205,56 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await expect.poll(() => readClipboard(page)).toMatch(/\nSpreader.*\t[\d.]+%\t/);
 });
 
-test("a simulation exports as an animated GIF of at most 10 s and 5 MB", async ({ page }) => {
+test("a sketch can be compared with another, and exported as an animation", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
-  await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
-  await press(page, "Simulate");
-  await expect(page.getByText(/^(?:[3-9]|\d\d)\ss\sof\s60\ss$/)).toBeVisible({ timeout: 40_000 });
-  const { bytes } = await captureDownload(page, () => runCommand(page, "Export simulation as GIF"));
-  const animation = await page.evaluate(async (base64) => {
-    const decoder = new ImageDecoder({
-      type: "image/gif",
-      data: Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)),
-    });
-    await decoder.tracks.ready;
-    const frames = decoder.tracks.selectedTrack?.frameCount ?? 0;
-    const images = new Set<string>();
-    let seconds = 0;
-    for (const frameIndex of [0, frames >> 1, frames - 1]) {
-      const { image } = await decoder.decode({ frameIndex });
-      // Crops the caption, because its clock changes in every frame.
-      const canvas = Object.assign(document.createElement("canvas"), {
-        width: image.displayWidth,
-        height: image.displayHeight - 40,
-      });
-      canvas.getContext("2d")?.drawImage(image, 0, 0);
-      images.add(canvas.toDataURL());
-      seconds = (frames * (image.duration ?? Number.NaN)) / 1e6;
-      image.close();
-    }
-    return { seconds, different: images.size };
-  }, bytes.toString("base64"));
-  expect(animation.different).toBe(3);
-  expect(animation.seconds).toBeLessThanOrEqual(10);
-  expect(bytes.length).toBeLessThan(5_000_000);
-});
 
-test("version history compares the design with another design", async ({ page }) => {
-  await page.goto("/");
-  await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
-  for (const [name, source] of Object.entries({
-    Plain: "web 300/s -> api x1 -> pg",
-    Cached: "web 300/s -> api x2 -> redis, pg",
-  })) {
-    await dropFile(page, `${name}.line.txt`, source);
-    await expect(designName(page)).toHaveValue(name);
-  }
-  await runCommand(page, "Version history");
-  await page.getByLabel("Compare with").selectOption({ label: "Plain" });
-  await expect(page.getByText(/^Compared with “Plain”\./)).toBeVisible();
-  await expect(page.getByText("twice as much").first()).toBeVisible();
-  await expect(page.getByText("1 added")).toBeVisible();
-  await expect(page.getByRole("button", { name: /^Restore/ })).toHaveCount(0);
+  await test.step("version history compares the design with another design", async () => {
+    for (const [name, source] of Object.entries({
+      Plain: "web 300/s -> api x1 -> pg",
+      Cached: "web 300/s -> api x2 -> redis, pg",
+    })) {
+      await dropFile(page, `${name}.line.txt`, source);
+      await expect(designName(page)).toHaveValue(name);
+    }
+    await runCommand(page, "Version history");
+    await page.getByLabel("Compare with").selectOption({ label: "Plain" });
+    await expect(page.getByText(/^Compared with “Plain”\./)).toBeVisible();
+    await expect(page.getByText("twice as much").first()).toBeVisible();
+    await expect(page.getByText("1 added")).toBeVisible();
+    await expect(page.getByRole("button", { name: /^Restore/ })).toHaveCount(0);
+  });
+
+  await test.step("a simulation exports as an animated GIF of at most 10 s and 5 MB", async () => {
+    await runCommand(page, "Close version history");
+    await press(page, "Simulate");
+    await expect(page.getByText(/^(?:[3-9]|\d\d)\ss\sof\s60\ss$/)).toBeVisible({ timeout: 40_000 });
+    const { bytes } = await captureDownload(page, () => runCommand(page, "Export simulation as GIF"));
+    const animation = await page.evaluate(async (base64) => {
+      const decoder = new ImageDecoder({
+        type: "image/gif",
+        data: Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)),
+      });
+      await decoder.tracks.ready;
+      const frames = decoder.tracks.selectedTrack?.frameCount ?? 0;
+      const images = new Set<string>();
+      let seconds = 0;
+      for (const frameIndex of [0, frames >> 1, frames - 1]) {
+        const { image } = await decoder.decode({ frameIndex });
+        // Crops the caption, because its clock changes in every frame.
+        const canvas = Object.assign(document.createElement("canvas"), {
+          width: image.displayWidth,
+          height: image.displayHeight - 40,
+        });
+        canvas.getContext("2d")?.drawImage(image, 0, 0);
+        images.add(canvas.toDataURL());
+        seconds = (frames * (image.duration ?? Number.NaN)) / 1e6;
+        image.close();
+      }
+      return { seconds, different: images.size };
+    }, bytes.toString("base64"));
+    expect(animation.different).toBe(3);
+    expect(animation.seconds).toBeLessThanOrEqual(10);
+    expect(bytes.length).toBeLessThan(5_000_000);
+  });
 });

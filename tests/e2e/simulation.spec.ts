@@ -1,6 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { metricTile, paneSection } from "./support/analysis-pane.ts";
+import { metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
 import { componentNode, loadSlider, openTemplate, runCommand, savedIndicator, storedDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { newScenario, openQuestion, whatIfPanel } from "./support/what-if.ts";
@@ -21,22 +21,6 @@ async function simulate(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Simulate", exact: true }).first().click();
   await expect(successChart(page)).toContainText(/req\/s, [\d,]+ offered/u, longTimeout);
 }
-
-test("a run at max speed ends with a summary and request traces", async ({ page }) => {
-  await openTemplate(page, template);
-  await runCommand(page, "Simulate at max speed");
-  await expect(player(page).getByRole("status")).toContainText("Simulation finished", longTimeout);
-  await expect(player(page).getByRole("region", { name: "Run summary" })).toContainText("Failed requests");
-  await runCommand(page, "Show simulation details");
-  const traces = paneSection(page, "Traces");
-  const requests = traces.getByRole("grid").filter({ hasText: "Arrived at" });
-  await requests.getByRole("row").nth(2).click();
-  await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
-  const steps = traces.getByRole("list", { name: "Request spans" });
-  await expect(steps.getByRole("listitem").nth(1)).toContainText(/queueing .*, service /);
-  await traces.getByRole("button", { name: "Show as table" }).click();
-  await expect(traces.getByRole("table", { name: "Request spans" })).toContainText("Queueing");
-});
 
 test("failing a component during a simulation raises the error rate until it recovers", async ({ page }) => {
   await openTemplate(page, template);
@@ -83,8 +67,92 @@ test("failing a component during a simulation raises the error rate until it rec
   });
 });
 
-test("a scenario can be edited on its timeline", async ({ page }) => {
+async function dragBy(page: Page, handle: Locator, fraction: number, shift: number): Promise<void> {
+  await handle.scrollIntoViewIfNeeded();
+  const box = await handle.boundingBox();
+  if (box === null) throw new Error("The drag handle isn't visible");
+  const at = { x: box.x + box.width * fraction, y: box.y + box.height / 2 };
+  await page.mouse.move(at.x, at.y);
+  await page.mouse.down();
+  await page.mouse.move(at.x + shift / 2, at.y, { steps: 4 });
+  await page.mouse.move(at.x + shift, at.y, { steps: 4 });
+  await page.mouse.up();
+}
+
+async function setField(within: Locator, name: string, value: string): Promise<void> {
+  const box = within.getByRole("textbox", { name, exact: true });
+  await box.fill(value);
+  await box.press("Enter");
+}
+
+test("a simulation runs by keyboard, with reduced motion, and at max speed", async ({ page }) => {
   await openTemplate(page, template);
+
+  await test.step("a simulation supports fault injection and replay by keyboard", async () => {
+    await page.getByRole("button", { name: "Simulate", exact: true }).press("Enter");
+    await expect(player(page).getByRole("button", { name: "Pause" })).toBeFocused();
+    await expect(successChart(page)).toContainText("req/s", longTimeout);
+    await runCommand(page, "Database");
+    await expect(componentNode(page, "Database")).toBeFocused();
+    await runCommand(page, "Fail 50% of requests");
+    await expect(player(page).getByRole("status")).toContainText("50% of requests to Database fail", longTimeout);
+    await playhead(page).press("Home");
+    await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^0\ss of/u);
+    await page.keyboard.press("ArrowRight");
+    await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^1\ss of/u);
+    await page.keyboard.press("Shift+Tab");
+    await expect(player(page).getByRole("button", { name: "Play" })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^[2-9]\ss of/u, longTimeout);
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("button", { name: "Simulate", exact: true })).toBeFocused();
+  });
+
+  await test.step("with reduced motion, requests are not animated, and metrics still update", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await simulate(page);
+    await componentNode(page, "Web server A").click();
+    await page.keyboard.press("x");
+    await expect(componentNode(page, "Web server A")).toHaveAccessibleName(/down/i, longTimeout);
+    await expect(page.getByRole("region", { name: "Canvas" }).locator("canvas")).toHaveCount(0);
+    await expect(playhead(page)).not.toHaveAttribute("aria-valuenow", "0");
+  });
+
+  await test.step("a run at max speed ends with a summary and request traces", async () => {
+    await player(page).getByRole("button", { name: "Stop" }).click();
+    await openTab(page, "Overview");
+    await runCommand(page, "Simulate at max speed");
+    await expect(player(page).getByRole("status")).toContainText("Simulation finished", longTimeout);
+    await expect(player(page).getByRole("region", { name: "Run summary" })).toContainText("Failed requests");
+    await runCommand(page, "Show simulation details");
+    const traces = paneSection(page, "Traces");
+    const requests = traces.getByRole("grid").filter({ hasText: "Arrived at" });
+    await requests.getByRole("row").nth(2).click();
+    await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
+    const steps = traces.getByRole("list", { name: "Request spans" });
+    await expect(steps.getByRole("listitem").nth(1)).toContainText(/queueing .*, service /);
+    await traces.getByRole("button", { name: "Show as table" }).click();
+    await expect(traces.getByRole("table", { name: "Request spans" })).toContainText("Queueing");
+  });
+});
+
+test("a scenario plays accessibly, and can be edited on its timeline", async ({ page }) => {
+  // This test runs two scans and a simulation, possibly on a busy machine.
+  test.slow();
+  await openTemplate(page, template);
+
+  await test.step("the simulation has no accessibility violations", async () => {
+    await newScenario(page);
+    await expectAccessible(page, "with a scenario", "[role=tabpanel]");
+    await page.getByRole("button", { name: "Simulate", exact: true }).click();
+    await player(page).getByRole("radio", { name: "10×" }).check();
+    await expect(player(page).getByRole("status")).toContainText("is down", longTimeout);
+    await player(page).getByRole("button", { name: "Pause" }).click();
+    await expectAccessible(page, "playing");
+  });
+
+  await player(page).getByRole("button", { name: "Stop" }).click();
+  await whatIfPanel(page).getByRole("button", { name: "Delete saved question" }).click();
   const panel = whatIfPanel(page);
   const scenarioPanel = panel.getByRole("group", { name: "Timeline", exact: true });
 
@@ -142,70 +210,4 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
     await dragBy(page, bar, 0.98, -30);
     await expect(bar).toHaveAccessibleName(/for [1-9]\ss/u);
   });
-});
-
-async function dragBy(page: Page, handle: Locator, fraction: number, shift: number): Promise<void> {
-  await handle.scrollIntoViewIfNeeded();
-  const box = await handle.boundingBox();
-  if (box === null) throw new Error("The drag handle isn't visible");
-  const at = { x: box.x + box.width * fraction, y: box.y + box.height / 2 };
-  await page.mouse.move(at.x, at.y);
-  await page.mouse.down();
-  await page.mouse.move(at.x + shift / 2, at.y, { steps: 4 });
-  await page.mouse.move(at.x + shift, at.y, { steps: 4 });
-  await page.mouse.up();
-}
-
-async function setField(within: Locator, name: string, value: string): Promise<void> {
-  const box = within.getByRole("textbox", { name, exact: true });
-  await box.fill(value);
-  await box.press("Enter");
-}
-
-test("a simulation supports fault injection and replay by keyboard", async ({ page }) => {
-  await openTemplate(page, template);
-  await page.getByRole("button", { name: "Simulate", exact: true }).press("Enter");
-  await expect(player(page).getByRole("button", { name: "Pause" })).toBeFocused();
-  await expect(successChart(page)).toContainText("req/s", longTimeout);
-  await runCommand(page, "Database");
-  await expect(componentNode(page, "Database")).toBeFocused();
-  await runCommand(page, "Fail 50% of requests");
-  await expect(player(page).getByRole("status")).toContainText("50% of requests to Database fail", longTimeout);
-  await playhead(page).press("Home");
-  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^0\ss of/u);
-  await page.keyboard.press("ArrowRight");
-  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^1\ss of/u);
-  await page.keyboard.press("Shift+Tab");
-  await expect(player(page).getByRole("button", { name: "Play" })).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^[2-9]\ss of/u, longTimeout);
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: "Simulate", exact: true })).toBeFocused();
-});
-
-test.describe("with reduced motion", () => {
-  test.use({ contextOptions: { reducedMotion: "reduce" } });
-
-  test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
-    await openTemplate(page, template);
-    await simulate(page);
-    await componentNode(page, "Web server A").click();
-    await page.keyboard.press("x");
-    await expect(componentNode(page, "Web server A")).toHaveAccessibleName(/down/i, longTimeout);
-    await expect(page.getByRole("region", { name: "Canvas" }).locator("canvas")).toHaveCount(0);
-    await expect(playhead(page)).not.toHaveAttribute("aria-valuenow", "0");
-  });
-});
-
-test("the simulation has no accessibility violations", async ({ page }) => {
-  // This test runs two scans and a simulation, possibly on a busy machine.
-  test.slow();
-  await openTemplate(page, template);
-  await newScenario(page);
-  await expectAccessible(page, "with a scenario", "[role=tabpanel]");
-  await page.getByRole("button", { name: "Simulate", exact: true }).click();
-  await player(page).getByRole("radio", { name: "10×" }).check();
-  await expect(player(page).getByRole("status")).toContainText("is down", longTimeout);
-  await player(page).getByRole("button", { name: "Pause" }).click();
-  await expectAccessible(page, "playing");
 });

@@ -3,6 +3,7 @@ import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } fro
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { createTouchInput } from "./support/touch.ts";
+import { clearDesign, undoAll } from "./support/undo.ts";
 
 test.use({
   storageState: { cookies: [], origins: [] },
@@ -14,119 +15,125 @@ test.use({
 const nextButton = (page: Page, title: string) =>
   page.getByRole("toolbar", { name: /^Actions for/ }).getByRole("button", { name: `Add ${title} next` });
 
-test("a three-tier design takes three taps on a tablet", async ({ page }) => {
+test("taps and swipes add components on a tablet", async ({ page }) => {
   await openEmptyDesign(page);
-  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
-  await nextButton(page, "Service").tap();
-  await nextButton(page, "Relational database").tap();
-  await expect(componentNodes(page)).toHaveCount(3);
-  await expect(connections(page)).toHaveCount(2);
-  await expect(componentNode(page, "Client")).toBeVisible();
-  await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
-  await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
+
+  await test.step("the next component is placed below if the diagram already fills the tablet's width", async () => {
+    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
+    const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
+    for (const kind of kinds) await nextButton(page, kind).tap();
+    const [database, replica] = [
+      await boxOf(componentNode(page, "Relational database")),
+      await boxOf(componentNode(page, "Read replica")),
+    ];
+    expect(replica.x).toBeCloseTo(database.x, 0);
+    expect(replica.y).toBeGreaterThan(database.y + database.height);
+  });
+
+  await test.step("a three-tier design takes three taps on a tablet", async () => {
+    await clearDesign(page);
+    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
+    await nextButton(page, "Service").tap();
+    await nextButton(page, "Relational database").tap();
+    await expect(componentNodes(page)).toHaveCount(3);
+    await expect(connections(page)).toHaveCount(2);
+    await expect(componentNode(page, "Client")).toBeVisible();
+    await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
+    await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
+  });
+
+  await test.step("a finger scrolls the list of all components, and drags one out sideways", async () => {
+    await clearDesign(page);
+    await page.setViewportSize({ width: 820, height: 700 });
+    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();
+    const list = page.getByRole("region", { name: "All components" });
+    const worker = list.getByRole("button", { name: "Worker", exact: true });
+    await worker.scrollIntoViewIfNeeded();
+    const finger = await createTouchInput(page, { secondsApart: 0.5 });
+    const swipe = async (right: number, down: number) => {
+      const { x, y } = await settledBoxOf(worker);
+      for (const step of [0, 0.3, 0.6, 1])
+        await finger(step === 0 ? "touchStart" : "touchMove", { x: x + 20 + right * step, y: y + 20 + down * step });
+      await finger("touchEnd");
+    };
+    const before = await boxOf(worker);
+    await swipe(5, -80);
+    await expect.poll(async () => (await boxOf(worker)).y).toBeLessThan(before.y - 30);
+    await expect(componentNodes(page)).toHaveCount(0);
+    await swipe(350, -30);
+    await expect(componentNode(page, "Worker")).toBeVisible();
+    await expect(list).toBeHidden();
+  });
 });
 
-test("the next component is placed below if the diagram already fills the tablet's width", async ({ page }) => {
-  await openEmptyDesign(page);
-  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
-  const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
-  for (const kind of kinds) await nextButton(page, kind).tap();
-  const [database, replica] = [
-    await boxOf(componentNode(page, "Relational database")),
-    await boxOf(componentNode(page, "Read replica")),
-  ];
-  expect(replica.x).toBeCloseTo(database.x, 0);
-  expect(replica.y).toBeGreaterThan(database.y + database.height);
-});
-
-test("touch input can drag in a component, show its metrics, and open an analysis tab", async ({ page }) => {
+test("a design responds to a drag, a tap, a pinch, and a long press", async ({ page }) => {
   await openTemplate(page);
-  const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
-  const from = await boxOf(service);
-  // Fixed timestamps make this a fast fling on any machine. The next tap must still register.
-  const finger = await createTouchInput(page, { secondsApart: 0.016 });
-  const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
-  await finger("touchStart", start);
-  for (const fraction of [0.2, 0.6, 1])
-    await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
-  await finger("touchEnd");
-  const dropped = await boxOf(componentNode(page, "Service"));
-  expect(dropped.y).toBeLessThan(130);
-  expect(dropped.y + dropped.height).toBeGreaterThan(130);
-  await expect(page.getByRole("textbox", { name: "Name of Service" })).toBeFocused();
 
-  await componentNode(page, "Redirect API").tap();
-  const toolbar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
-  await expect(toolbar).toContainText(/Utilization54%/u);
-  await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
-  const cost = page.getByRole("tabpanel", { name: "Cost" });
-  await expect(cost.getByText(/\$[\d,]+/).first()).toBeInViewport();
-  await expect(componentNode(page, "Browsers")).toBeInViewport();
-  await page.getByRole("button", { name: "Close analysis pane" }).tap();
-  await expect(cost).toHaveCount(0);
-});
-
-test("a second finger cancels a drag and starts a pinch zoom", async ({ page }) => {
-  await openTemplate(page);
-  const node = componentNode(page, "Redirect API");
-  const readPosition = () => node.evaluate(({ style }) => style.transform);
-  const [before, position] = [await settledBoxOf(node), await readPosition()];
-  const fingers = await createTouchInput(page);
-  const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
-  await fingers("touchStart", { x, y });
-  for (const down of [20, 40]) await fingers("touchMove", { x, y: y + down });
-  await expect.poll(readPosition).not.toBe(position);
-  await fingers("touchStart", { x, y: y + 40 }, { x, y: y - 160 });
-  for (const spread of [25, 50]) await fingers("touchMove", { x, y: y + 40 + spread }, { x, y: y - 160 - spread });
-  await fingers("touchEnd");
-  await expect.poll(readPosition).toBe(position);
-  const zoomed = await settledBoxOf(node);
-  expect(zoomed.width / before.width).toBeCloseTo(1.5, 1);
-
-  const middle = { x: zoomed.x + zoomed.width / 2, y: zoomed.y + zoomed.height / 2 };
-  await fingers("touchStart", middle);
-  for (const up of [20, 40, 60]) await fingers("touchMove", { ...middle, y: middle.y - up });
-  await fingers("touchEnd");
-  await expect(page.getByRole("button", { name: /^Undo.*Move Redirect API/i })).toBeEnabled();
-  // The component moves as far as the finger, apart from snapping.
-  expect(Math.abs(zoomed.y - 60 - (await boxOf(node)).y)).toBeLessThan(6);
-});
-
-test("a long press on a component opens its menu", async ({ page }) => {
-  await openTemplate(page);
-  // Emulates Safari, which sends no contextmenu event for a long press.
-  await page.evaluate(() =>
-    window.addEventListener("contextmenu", (event) => event.isTrusted && event.stopImmediatePropagation(), true),
-  );
-  const { x, y, width, height } = await settledBoxOf(componentNode(page, "Redirect API"));
-  const finger = await createTouchInput(page);
-  await finger("touchStart", { x: x + width / 2, y: y + height / 2 });
-  const lock = page.getByRole("menuitem", { name: /^Lock/ });
-  await expect(lock).toBeVisible();
-  await finger("touchEnd");
-  await lock.tap();
-  await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
-});
-
-test("a finger scrolls the list of all components, and drags one out sideways", async ({ page }) => {
-  await page.setViewportSize({ width: 820, height: 700 });
-  await openEmptyDesign(page);
-  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();
-  const list = page.getByRole("region", { name: "All components" });
-  const worker = list.getByRole("button", { name: "Worker", exact: true });
-  await worker.scrollIntoViewIfNeeded();
-  const finger = await createTouchInput(page, { secondsApart: 0.5 });
-  const swipe = async (right: number, down: number) => {
-    const { x, y } = await settledBoxOf(worker);
-    for (const step of [0, 0.3, 0.6, 1])
-      await finger(step === 0 ? "touchStart" : "touchMove", { x: x + 20 + right * step, y: y + 20 + down * step });
+  await test.step("touch input can drag in a component, show its metrics, and open an analysis tab", async () => {
+    const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
+    const from = await boxOf(service);
+    // Fixed timestamps make this a fast fling on any machine. The next tap must still register.
+    const finger = await createTouchInput(page, { secondsApart: 0.016 });
+    const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
+    await finger("touchStart", start);
+    for (const fraction of [0.2, 0.6, 1])
+      await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
     await finger("touchEnd");
-  };
-  const before = await boxOf(worker);
-  await swipe(5, -80);
-  await expect.poll(async () => (await boxOf(worker)).y).toBeLessThan(before.y - 30);
-  await expect(componentNodes(page)).toHaveCount(0);
-  await swipe(350, -30);
-  await expect(componentNode(page, "Worker")).toBeVisible();
-  await expect(list).toBeHidden();
+    const dropped = await boxOf(componentNode(page, "Service"));
+    expect(dropped.y).toBeLessThan(130);
+    expect(dropped.y + dropped.height).toBeGreaterThan(130);
+    await expect(page.getByRole("textbox", { name: "Name of Service" })).toBeFocused();
+
+    await componentNode(page, "Redirect API").tap();
+    const toolbar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
+    await expect(toolbar).toContainText(/Utilization54%/u);
+    await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
+    const cost = page.getByRole("tabpanel", { name: "Cost" });
+    await expect(cost.getByText(/\$[\d,]+/).first()).toBeInViewport();
+    await expect(componentNode(page, "Browsers")).toBeInViewport();
+    await page.getByRole("button", { name: "Close analysis pane" }).tap();
+    await expect(cost).toHaveCount(0);
+  });
+
+  await test.step("a second finger cancels a drag and starts a pinch zoom", async () => {
+    await undoAll(page);
+    await page.keyboard.press("Escape");
+    const node = componentNode(page, "Redirect API");
+    const readPosition = () => node.evaluate(({ style }) => style.transform);
+    const [before, position] = [await settledBoxOf(node), await readPosition()];
+    const fingers = await createTouchInput(page);
+    const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
+    await fingers("touchStart", { x, y });
+    for (const down of [20, 40]) await fingers("touchMove", { x, y: y + down });
+    await expect.poll(readPosition).not.toBe(position);
+    await fingers("touchStart", { x, y: y + 40 }, { x, y: y - 160 });
+    for (const spread of [25, 50]) await fingers("touchMove", { x, y: y + 40 + spread }, { x, y: y - 160 - spread });
+    await fingers("touchEnd");
+    await expect.poll(readPosition).toBe(position);
+    const zoomed = await settledBoxOf(node);
+    expect(zoomed.width / before.width).toBeCloseTo(1.5, 1);
+
+    const middle = { x: zoomed.x + zoomed.width / 2, y: zoomed.y + zoomed.height / 2 };
+    await fingers("touchStart", middle);
+    for (const up of [20, 40, 60]) await fingers("touchMove", { ...middle, y: middle.y - up });
+    await fingers("touchEnd");
+    await expect(page.getByRole("button", { name: /^Undo.*Move Redirect API/i })).toBeEnabled();
+    // The component moves as far as the finger, apart from snapping.
+    expect(Math.abs(zoomed.y - 60 - (await boxOf(node)).y)).toBeLessThan(6);
+  });
+
+  await test.step("a long press on a component opens its menu", async () => {
+    // Emulates Safari, which sends no contextmenu event for a long press.
+    await page.evaluate(() =>
+      window.addEventListener("contextmenu", (event) => event.isTrusted && event.stopImmediatePropagation(), true),
+    );
+    const { x, y, width, height } = await settledBoxOf(componentNode(page, "Redirect API"));
+    const finger = await createTouchInput(page);
+    await finger("touchStart", { x: x + width / 2, y: y + height / 2 });
+    const lock = page.getByRole("menuitem", { name: /^Lock/ });
+    await expect(lock).toBeVisible();
+    await finger("touchEnd");
+    await lock.tap();
+    await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
+  });
 });

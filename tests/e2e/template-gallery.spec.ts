@@ -1,11 +1,12 @@
-import { designName } from "./support/editor.ts";
+import { designName, numberIn } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("templates can be filtered by text, tag, and group, and opened by keyboard", async ({ page }) => {
   await page.goto("/#/templates");
   const cards = page.getByRole("main").getByRole("listitem");
   const search = page.getByRole("searchbox", { name: "Search templates" });
-  await expect(cards).toHaveCount(74);
+  const total = await numberIn(page.getByRole("button", { name: /^All/ }));
+  await expect(cards).toHaveCount(total);
 
   await test.step("thumbnails are prebuilt with logos, and load when they come into view", async () => {
     const first = cards.first().locator("img");
@@ -26,7 +27,7 @@ test("templates can be filtered by text, tag, and group, and opened by keyboard"
   await page.keyboard.type("no such system");
   await expect(page.getByText("No templates match “no such system”")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(cards).toHaveCount(74);
+  await expect(cards).toHaveCount(total);
 
   await cards
     .filter({ hasText: "Order processing with a saga" })

@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import { openInspectorGroup, openSection } from "./support/analysis-pane.ts";
 import { componentNode, designName, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { undoAll } from "./support/undo.ts";
 
 const rationaleLabel = "Why is this component needed? Cite a metric.";
 
@@ -60,7 +61,7 @@ test("a rationale that's still being typed survives closing the tab and going to
   await expect(next.getByLabel(rationaleLabel)).toHaveValue("Without it nobody finds a link again");
 });
 
-test("Escape discards an empty note and saves one that has text", async ({ page }) => {
+test("notes, formatted text, and names can be edited on the canvas", async ({ page, context }) => {
   await selectComponent(page, "Redirect API");
 
   await test.step("an empty note leaves nothing to undo", async () => {
@@ -88,44 +89,25 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
     await page.keyboard.press("Control+Shift+z");
     await expect(note).toBeVisible();
   });
-});
 
-test("the text editor continues lists and makes text bold", async ({ page }) => {
-  await selectComponent(page, "Redirect API");
-  await page.keyboard.press("t");
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("textbox", { name: "Edit text" })).toBeFocused();
-  await page.keyboard.type("1. List<T>\n");
-  await page.keyboard.press("Control+b");
-  await page.keyboard.type("fast");
-  await expect(page.getByRole("textbox", { name: "Edit text" })).toHaveValue("1. List<T>\n2. **fast**");
-  await page.keyboard.press("Escape");
-  const words = page.locator(".react-flow__node-annotation.selected text");
-  await expect(words).toHaveText(["1.", "List<T>", "2.", "fast"]);
-  await expect(words.last()).toHaveCSS("font-weight", "600");
-});
+  await test.step("the text editor continues lists and makes text bold", async () => {
+    await undoAll(page);
+    await componentNode(page, "Redirect API").click();
+    await page.keyboard.press("t");
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("textbox", { name: "Edit text" })).toBeFocused();
+    await page.keyboard.type("1. List<T>\n");
+    await page.keyboard.press("Control+b");
+    await page.keyboard.type("fast");
+    await expect(page.getByRole("textbox", { name: "Edit text" })).toHaveValue("1. List<T>\n2. **fast**");
+    await page.keyboard.press("Escape");
+    const words = page.locator(".react-flow__node-annotation.selected text");
+    await expect(words).toHaveText(["1.", "List<T>", "2.", "fast"]);
+    await expect(words.last()).toHaveCSS("font-weight", "600");
+  });
 
-test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
-  await selectComponent(page, "Redirect API");
-  const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
-  await openSection(page, "Capacity estimate");
-  await users.fill("12");
-  await users.press("End");
-  await users.pressSequentially("5000");
-  await expect(users).toHaveValue("125000");
-  await users.pressSequentially("x");
-  await page.reload();
-  await openSection(page, "Capacity estimate");
-  await expect(users).toHaveValue("125000x");
-  await expect(page.getByText(/^Enter a number/)).toBeVisible();
-  await users.fill("");
-  await users.blur();
-  await expect(page.getByText(/^Enter a number/)).toBeHidden();
-});
-
-test("renaming supports input methods and off-screen components", async ({ page, context }) => {
-  await selectComponent(page, "Redirect API");
-
+  await undoAll(page);
+  await componentNode(page, "Redirect API").click();
   await test.step("an off-screen component scrolls into view", async () => {
     await page.mouse.wheel(0, 4000);
     await expect(componentNode(page, "Redirect API")).toBeHidden();
@@ -152,4 +134,22 @@ test("renaming supports input methods and off-screen components", async ({ page,
     await page.keyboard.type("n");
     await expect(name).toHaveValue("日本n");
   });
+});
+
+test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
+  await selectComponent(page, "Redirect API");
+  const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
+  await openSection(page, "Capacity estimate");
+  await users.fill("12");
+  await users.press("End");
+  await users.pressSequentially("5000");
+  await expect(users).toHaveValue("125000");
+  await users.pressSequentially("x");
+  await page.reload();
+  await openSection(page, "Capacity estimate");
+  await expect(users).toHaveValue("125000x");
+  await expect(page.getByText(/^Enter a number/)).toBeVisible();
+  await users.fill("");
+  await users.blur();
+  await expect(page.getByText(/^Enter a number/)).toBeHidden();
 });

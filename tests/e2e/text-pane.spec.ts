@@ -164,27 +164,32 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(componentNode(page, "Aurora")).toBeVisible();
 });
 
-test("a changed name renames every line, or adds a component on request", async ({ page }) => {
+test("composed text and a changed name apply to the design", async ({ page, context }) => {
   await openShop(page);
-  await page.keyboard.press("ArrowUp");
-  await page.keyboard.type("web");
-  await expectText(page, shop.replaceAll("shop", "webshop"));
-  await button(page, "Add a new component instead").click();
-  await expectText(page, shop.replace("\nshop", "\n+webshop"));
-  await expect(cards(page)).toHaveCount(5);
-});
 
-test("text from an input method applies only when it's confirmed", async ({ page, context }) => {
-  await openShop(page);
-  await page.keyboard.type("shop -> ");
-  const input = await context.newCDPSession(page);
-  await input.send("Input.imeSetComposition", { text: "ちゅうもん", selectionStart: 5, selectionEnd: 5 });
-  // This is several times the pause after which typed text applies.
-  await page.waitForTimeout(1000);
-  await expect(cards(page)).toHaveCount(4);
-  await input.send("Input.insertText", { text: "注文" });
-  await expect(componentNode(page, "注文")).toBeVisible();
-  await expectText(page, `${shop}shop -> 注文`);
+  await test.step("text from an input method applies only when it's confirmed", async () => {
+    await page.keyboard.type("shop -> ");
+    const input = await context.newCDPSession(page);
+    await input.send("Input.imeSetComposition", { text: "ちゅうもん", selectionStart: 5, selectionEnd: 5 });
+    // This is several times the pause after which typed text applies.
+    await page.waitForTimeout(1000);
+    await expect(cards(page)).toHaveCount(4);
+    await input.send("Input.insertText", { text: "注文" });
+    await expect(componentNode(page, "注文")).toBeVisible();
+    await expectText(page, `${shop}shop -> 注文`);
+  });
+
+  await test.step("a changed name renames every line, or adds a component on request", async () => {
+    await page.keyboard.press("Control+a");
+    await page.keyboard.insertText(shop);
+    await expect(cards(page)).toHaveCount(4);
+    await page.keyboard.press("ArrowUp");
+    await page.keyboard.type("web");
+    await expectText(page, shop.replaceAll("shop", "webshop"));
+    await button(page, "Add a new component instead").click();
+    await expectText(page, shop.replace("\nshop", "\n+webshop"));
+    await expect(cards(page)).toHaveCount(5);
+  });
 });
 
 test("an interview hides the guesses", async ({ page }) => {

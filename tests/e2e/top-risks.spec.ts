@@ -1,22 +1,10 @@
 import { readFileSync } from "node:fs";
-import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
 import { openSection, openTab, paneSection } from "./support/analysis-pane.ts";
-import {
-  clickMenuItem,
-  componentNode,
-  designName,
-  dropFile,
-  openHome,
-  openTemplate,
-  savedIndicator,
-  storedSnapshots,
-} from "./support/editor.ts";
+import { designName, dropFile, openHome, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.plimsoll.json", import.meta.url), "utf8");
-
-const region = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
 test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", async ({ page }) => {
   await openHome(page);
@@ -76,18 +64,6 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
   await expect(accepted).toContainText("A prototype.");
   await accepted.getByRole("button", { name: /^Reopen risk/ }).click();
   await expect(remaining).toHaveCount(1);
-});
-
-test("the version history lists new risks and the change that caused them", async ({ page }) => {
-  await openTemplate(page);
-  await componentNode(page, "Link cache").click();
-  await page.keyboard.press("Delete");
-  await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
-  await expect(savedIndicator(page)).toBeVisible();
-  await clickMenuItem(page, "Version history");
-  const rows = region(page, /^Version history$/).getByRole("listitem");
-  const newRisk = rows.filter({ hasText: /^New.*Links DB is overloaded/ });
-  await expect(newRisk).toContainText("Removed: Link cache");
 });
 
 test("the top risks say that they're computing until the first analysis arrives", async ({ page }) => {

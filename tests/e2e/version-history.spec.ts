@@ -1,4 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
+import { expectNoViolations } from "./support/accessibility.ts";
 import {
   clickMenuItem,
   componentNode,
@@ -177,33 +178,53 @@ async function corruptSnapshot(page: Page, revision: number): Promise<void> {
   );
 }
 
-test("a comparison with large differences fits the pane", async ({ page }) => {
+test("a comparison fits the pane, lists new risks, and is accessible", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openTemplate(page);
   await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
+  await expect(savedIndicator(page)).toBeVisible();
   await clickMenuItem(page, "Version history");
-  const table = pane(page).getByRole("table");
-  await expect(table).toContainText("Max throughput");
-  await expect(table.getByRole("button", { name: /explain Max throughput/ })).toHaveCount(2);
-  const { overflow, labelWidth } = await pane(page).evaluate((element) => {
-    // Fill a clone with the widest texts, because React owns the original.
-    const clone = element.cloneNode(true) as HTMLElement;
-    element.after(clone);
-    const fill = (selector: string, text: string) => clone.querySelector(selector)?.replaceChildren(text);
-    fill("tbody td:nth-child(2) > *", "at least $486,000");
-    fill("tbody td:nth-child(3) > *", "at least $496,000");
-    fill("tbody td:last-child > span", "62 times as much");
-    fill("fieldset label > span:last-child", "at least $9,600");
-    const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
-    const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
-    const excess = right - clone.getBoundingClientRect().right;
-    const width = clone.querySelector("tbody td")?.clientWidth;
-    clone.remove();
-    return { overflow: excess, labelWidth: width };
+
+  await test.step("large differences fit the pane", async () => {
+    const table = pane(page).getByRole("table");
+    await expect(table).toContainText("Max throughput");
+    await expect(table.getByRole("button", { name: /explain Max throughput/ })).toHaveCount(2);
+    const { overflow, labelWidth } = await pane(page).evaluate((element) => {
+      // Fill a clone with the widest texts, because React owns the original.
+      const clone = element.cloneNode(true) as HTMLElement;
+      element.after(clone);
+      const fill = (selector: string, text: string) => clone.querySelector(selector)?.replaceChildren(text);
+      fill("tbody td:nth-child(2) > *", "at least $486,000");
+      fill("tbody td:nth-child(3) > *", "at least $496,000");
+      fill("tbody td:last-child > span", "62 times as much");
+      fill("fieldset label > span:last-child", "at least $9,600");
+      const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
+      const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
+      const excess = right - clone.getBoundingClientRect().right;
+      const width = clone.querySelector("tbody td")?.clientWidth;
+      clone.remove();
+      return { overflow: excess, labelWidth: width };
+    });
+    expect(overflow).toBeLessThan(1);
+    // "throughput" needs about 75 px.
+    expect(labelWidth).toBeGreaterThan(85);
   });
-  expect(overflow).toBeLessThan(1);
-  // "throughput" needs about 75 px.
-  expect(labelWidth).toBeGreaterThan(85);
+
+  await test.step("a new risk names the change that caused it", async () => {
+    const rows = pane(page).getByRole("listitem");
+    const newRisk = rows.filter({ hasText: /^New.*Links DB is overloaded/ });
+    await expect(newRisk).toContainText("Removed: Link cache");
+  });
+
+  await test.step("the version history has no accessibility violations", async () => {
+    await expect(page.getByRole("row", { name: /^Max throughput .*\(worse\)$/ })).toBeVisible();
+    await expectNoViolations(page, "the list of changes");
+    await page.getByRole("group", { name: "Version shown on canvas" }).getByLabel("Before").check();
+    await componentNode(page, "Link cache").click();
+    await expect(page.getByRole("textbox", { name: "Instances", exact: true })).toBeVisible();
+    await expectNoViolations(page, "a component of an earlier version");
+  });
 });

@@ -4,16 +4,7 @@ import { readPdf, stripWhitespace } from "../slow/read-pdf.ts";
 import { groupedShop } from "../support/design/grouped-shop.ts";
 import { expectNoViolations } from "./support/accessibility.ts";
 import { journeyRow } from "./support/analysis-pane.ts";
-import {
-  addComponent,
-  componentNodes,
-  coveredComponents,
-  currentZoom,
-  drag,
-  openEmptyDesign,
-  pasteText,
-  settledBoxOf,
-} from "./support/canvas.ts";
+import { addComponent, componentNodes, coveredComponents, currentZoom, drag, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -74,68 +65,72 @@ test("a journey's view has its own layout and notes, shares a new cache, and get
   expect(pagesWith("Ledger Postgres")).toEqual([true, false]);
 });
 
-test("an unsaved view grows, shrinks, and leads to the bottleneck without an edit", async ({ page }) => {
+test("a selection and nested groups open as views", async ({ page }) => {
   await openShop(page);
-  const sessions = componentNode(page, "Sessions");
-  await runCommand(page, "Sessions");
-  const before = await settledBoxOf(sessions);
-  await page.keyboard.press("Shift+3");
-  await expect(openTab(page)).toHaveText("Sessions");
-  await page.keyboard.press("Escape");
-  await expect(tabs(page)).toHaveCount(0);
-  expect(await settledBoxOf(sessions)).toEqual(before);
 
-  const zoom = await currentZoom(page);
-  await sessions.click();
-  await page.keyboard.press("Shift+3");
-  await page.getByRole("button", { name: "Cart has 1 connection outside this view. Add Gateway." }).click();
-  await expect(componentNodes(page)).toHaveCount(3);
-  await sessions.click();
-  await page.keyboard.press("Delete");
-  await expect(componentNodes(page)).toHaveCount(2);
-  await page.getByRole("button", { name: "Show Checkout in Everything" }).click();
-  await expect(componentNode(page, "Checkout")).toBeInViewport({ ratio: 0.9 });
-  await expect.poll(() => currentZoom(page)).toBeCloseTo(zoom);
-  await expect(page.getByRole("button", { name: /^Undo: / })).toHaveCount(0);
-});
+  await test.step("an unsaved view grows, shrinks, and leads to the bottleneck without an edit", async () => {
+    const sessions = componentNode(page, "Sessions");
+    await runCommand(page, "Sessions");
+    const before = await settledBoxOf(sessions);
+    await page.keyboard.press("Shift+3");
+    await expect(openTab(page)).toHaveText("Sessions");
+    await page.keyboard.press("Escape");
+    await expect(tabs(page)).toHaveCount(0);
+    expect(await settledBoxOf(sessions)).toEqual(before);
 
-test("nested groups open as views, which can be saved, renamed, moved, and deleted", async ({ page }) => {
-  await openShop(page);
-  await runCommand(page, "Collapse all groups");
-  for (const name of ["Orders", "Data"]) {
-    await expect(componentNode(page, name)).toHaveAccessibleName(/collapsed group/);
-    await componentNode(page, name).click();
-    await page.getByRole("toolbar").getByRole("button", { name: "Open as view" }).click();
-    await expect(openTab(page)).toHaveText(name);
-  }
-  const crumbs = page.getByRole("navigation", { name: "Breadcrumb" }).getByRole("button");
-  await expect(crumbs).toHaveText(["Everything", "Orders"]);
-  await crumbs.last().click();
-  await page.getByRole("button", { name: "Save view" }).click();
+    const zoom = await currentZoom(page);
+    await sessions.click();
+    await page.keyboard.press("Shift+3");
+    await page.getByRole("button", { name: "Cart has 1 connection outside this view. Add Gateway." }).click();
+    await expect(componentNodes(page)).toHaveCount(3);
+    await sessions.click();
+    await page.keyboard.press("Delete");
+    await expect(componentNodes(page)).toHaveCount(2);
+    await page.getByRole("button", { name: "Show Checkout in Everything" }).click();
+    await expect(componentNode(page, "Checkout")).toBeInViewport({ ratio: 0.9 });
+    await expect.poll(() => currentZoom(page)).toBeCloseTo(zoom);
+    await expect(page.getByRole("button", { name: /^Undo: / })).toHaveCount(0);
+  });
 
-  await page.getByRole("button", { name: "New view" }).click();
-  await page.getByRole("menuitem", { name: "Empty" }).click();
-  await page.getByRole("button", { name: "Add to view…" }).click();
-  await page.getByRole("option", { name: /Mailer/ }).click();
-  await expect(componentNodes(page)).toHaveCount(1);
-  const choose = async (name: string) => {
-    await openTab(page).click({ button: "right" });
-    await page.getByRole("menuitem", { name }).click();
-  };
-  const renames = [() => choose("Rename view"), () => page.keyboard.press("F2"), () => openTab(page).dblclick()];
-  for (const [index, rename] of renames.entries()) {
-    await rename();
-    await expect(page.getByRole("textbox", { name: "View name" })).toBeFocused();
-    await page.keyboard.type(`Mail ${index}\n`);
-    await expect(openTab(page)).toHaveText(`Mail ${index}`);
-    await expect(openTab(page)).toBeFocused();
-  }
-  await choose("Move view left");
-  await expect(tabs(page)).toHaveText(["Everything", "Mail 2", "Orders"]);
-  await choose("Delete view");
-  await expect(tabs(page)).toHaveText(["Everything", "Orders"]);
-  await page.keyboard.press("Control+z");
-  await expect(openTab(page)).toHaveText("Mail 2");
+  await test.step("nested groups open as views, which can be saved, renamed, moved, and deleted", async () => {
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Shift+1");
+    await runCommand(page, "Collapse all groups");
+    for (const name of ["Orders", "Data"]) {
+      await expect(componentNode(page, name)).toHaveAccessibleName(/collapsed group/);
+      await componentNode(page, name).click();
+      await page.getByRole("toolbar").getByRole("button", { name: "Open as view" }).click();
+      await expect(openTab(page)).toHaveText(name);
+    }
+    const crumbs = page.getByRole("navigation", { name: "Breadcrumb" }).getByRole("button");
+    await expect(crumbs).toHaveText(["Everything", "Orders"]);
+    await crumbs.last().click();
+    await page.getByRole("button", { name: "Save view" }).click();
+
+    await page.getByRole("button", { name: "New view" }).click();
+    await page.getByRole("menuitem", { name: "Empty" }).click();
+    await page.getByRole("button", { name: "Add to view…" }).click();
+    await page.getByRole("option", { name: /Mailer/ }).click();
+    await expect(componentNodes(page)).toHaveCount(1);
+    const choose = async (name: string) => {
+      await openTab(page).click({ button: "right" });
+      await page.getByRole("menuitem", { name }).click();
+    };
+    const renames = [() => choose("Rename view"), () => page.keyboard.press("F2"), () => openTab(page).dblclick()];
+    for (const [index, rename] of renames.entries()) {
+      await rename();
+      await expect(page.getByRole("textbox", { name: "View name" })).toBeFocused();
+      await page.keyboard.type(`Mail ${index}\n`);
+      await expect(openTab(page)).toHaveText(`Mail ${index}`);
+      await expect(openTab(page)).toBeFocused();
+    }
+    await choose("Move view left");
+    await expect(tabs(page)).toHaveText(["Everything", "Mail 2", "Orders"]);
+    await choose("Delete view");
+    await expect(tabs(page)).toHaveText(["Everything", "Orders"]);
+    await page.keyboard.press("Control+z");
+    await expect(openTab(page)).toHaveText("Mail 2");
+  });
 });
 
 test("a what-if view shows its answer whenever its tab is open", async ({ page }) => {
@@ -159,14 +154,4 @@ test("a what-if view shows its answer whenever its tab is open", async ({ page }
   await expect(cart).toContainText("Down");
   await page.getByRole("button", { name: "Previous slide" }).click();
   await expect(cart).not.toContainText("Down");
-});
-
-test("similar components collapse into one card as one undo step", async ({ page }) => {
-  await openEmptyDesign(page);
-  await pasteText(page, ["mail", "audit", "billing"].map((name) => `kafka ~> ${name} worker -> postgres`).join("\n"));
-  await expect(componentNodes(page)).toHaveCount(5);
-  await runCommand(page, "Collapse similar components");
-  await expect(componentNode(page, "workers")).toHaveAccessibleName(/collapsed group, 3 components/);
-  await page.getByRole("button", { name: "Undo: Collapse 3 similar components" }).click();
-  await expect(componentNodes(page)).toHaveCount(5);
 });

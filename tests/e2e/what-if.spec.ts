@@ -60,62 +60,64 @@ test("each question on a realistic design is answered in at most five actions", 
   });
 });
 
-test("a fix updates the answer and can be undone, and Escape closes the panel", async ({ page }) => {
-  await openTemplate(page);
-  const panel = await openQuestion(page, "Traffic spikes");
-  const fix = panel.getByRole("button", { name: /^Apply: .*Redirect API/ });
-  await expect(fix).toBeVisible(slow);
-  await expectAccessible(page, "an answer");
-  await fix.press("Enter");
-  await expect(panel.locator("[data-outcome]")).not.toContainText("Redirect API", slow);
-  await expect(fix).toHaveCount(0);
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect(fix).toBeVisible(slow);
-  await page.keyboard.press("Escape");
-  await expect(panel).toHaveCount(0);
-  await expect(page.getByRole("region", { name: "Legend" })).toHaveCount(0);
-  await expect(page.getByRole("tab", { name: "Overview" })).toBeFocused();
-});
-
-test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", async ({
-  page,
-}) => {
+test("a spike can be fixed, and a cache failure can be inspected and saved", async ({ page }) => {
   test.slow();
   await openTemplate(page);
-  await openSection(page, "Single points of failure");
-  await expect(paneSection(page, "Single points of failure")).toHaveText(
-    /^Single points of failure\s*1\s*Region eu-west/,
-  );
-  const blastRadius = await openOutages(page);
-  await expect(blastRadius.getByLabel("Search outages")).toBeFocused();
-  await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", { timeout: 30_000 });
-  const harmless = blastRadius.getByRole("row", { name: /Tolerated/ });
-  await expect(harmless).toHaveCount(0);
-  await blastRadius.getByRole("button", { name: /^Show \d+ failures? with no lasting impact/ }).click();
-  await expect(harmless.first()).toBeVisible();
-  await page.getByRole("radio", { name: "All instances" }).check({ force: true });
-  const row = page.getByRole("row", { name: /^Link cache/ });
-  await row.press("Enter");
-  await blastRadius.getByRole("button", { name: "Outage details" }).click();
-  await expect(blastRadius).toContainText("Follow a link is down");
-  // Each of the four shards can serve 5,600 req/s and receives 9,550 req/s.
-  await expect.poll(() => utilization(page, "Links DB"), slow).toBeCloseTo(171, 0);
-  await blastRadius.getByRole("button", { name: "Save" }).click();
-  await blastRadius.getByLabel("Question name").fill("No cache");
-  expect(await blastRadius.locator("[data-outcome]").count(), "saving keeps the answer").toBe(1);
-  await blastRadius.getByRole("button", { name: "Close" }).click();
-  await expect.poll(() => utilization(page, "Links DB")).toBeCloseTo(47, 0);
 
-  await openQuestion(page, "No cache");
-  await expect(blastRadius.getByRole("button", { name: "What fails: Link cache" })).toBeVisible();
-  const legend = page.getByRole("region", { name: "Legend" });
-  await blastRadius.getByLabel("Type of failure").selectOption("is flushed");
-  await expect(legend).toContainText(/flush/i, slow);
-  await blastRadius.getByLabel("Type of failure").selectOption("fails");
-  await blastRadius.getByRole("textbox", { name: "Error rate" }).fill("30");
-  await expect(legend).toContainText("30%", slow);
-  await blastRadius.getByRole("button", { name: "Delete saved question" }).click();
-  await expect(blastRadius.getByLabel("Question name")).toHaveCount(0);
+  await test.step("a fix updates the answer and can be undone, and Escape closes the panel", async () => {
+    const panel = await openQuestion(page, "Traffic spikes");
+    const fix = panel.getByRole("button", { name: /^Apply: .*Redirect API/ });
+    await expect(fix).toBeVisible(slow);
+    await expectAccessible(page, "an answer");
+    await fix.press("Enter");
+    await expect(panel.locator("[data-outcome]")).not.toContainText("Redirect API", slow);
+    await expect(fix).toHaveCount(0);
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(fix).toBeVisible(slow);
+    await page.keyboard.press("Escape");
+    await expect(panel).toHaveCount(0);
+    await expect(page.getByRole("region", { name: "Legend" })).toHaveCount(0);
+    await expect(page.getByRole("tab", { name: "Overview" })).toBeFocused();
+  });
+
+  await test.step("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", async () => {
+    await openSection(page, "Single points of failure");
+    await expect(paneSection(page, "Single points of failure")).toHaveText(
+      /^Single points of failure\s*1\s*Region eu-west/,
+    );
+    const blastRadius = await openOutages(page);
+    await expect(blastRadius.getByLabel("Search outages")).toBeFocused();
+    await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", {
+      timeout: 30_000,
+    });
+    const harmless = blastRadius.getByRole("row", { name: /Tolerated/ });
+    await expect(harmless).toHaveCount(0);
+    await blastRadius.getByRole("button", { name: /^Show \d+ failures? with no lasting impact/ }).click();
+    await expect(harmless.first()).toBeVisible();
+    await page.getByRole("radio", { name: "All instances" }).check({ force: true });
+    const row = page.getByRole("row", { name: /^Link cache/ });
+    await row.press("Enter");
+    await blastRadius.getByRole("button", { name: "Outage details" }).click();
+    await expect(blastRadius).toContainText("Follow a link is down");
+    // Each of the four shards can serve 5,600 req/s and receives 9,550 req/s.
+    await expect.poll(() => utilization(page, "Links DB"), slow).toBeCloseTo(171, 0);
+    await blastRadius.getByRole("button", { name: "Save" }).click();
+    await blastRadius.getByLabel("Question name").fill("No cache");
+    expect(await blastRadius.locator("[data-outcome]").count(), "saving keeps the answer").toBe(1);
+    await blastRadius.getByRole("button", { name: "Close" }).click();
+    await expect.poll(() => utilization(page, "Links DB")).toBeCloseTo(47, 0);
+
+    await openQuestion(page, "No cache");
+    await expect(blastRadius.getByRole("button", { name: "What fails: Link cache" })).toBeVisible();
+    const legend = page.getByRole("region", { name: "Legend" });
+    await blastRadius.getByLabel("Type of failure").selectOption("is flushed");
+    await expect(legend).toContainText(/flush/i, slow);
+    await blastRadius.getByLabel("Type of failure").selectOption("fails");
+    await blastRadius.getByRole("textbox", { name: "Error rate" }).fill("30");
+    await expect(legend).toContainText("30%", slow);
+    await blastRadius.getByRole("button", { name: "Delete saved question" }).click();
+    await expect(blastRadius.getByLabel("Question name")).toHaveCount(0);
+  });
 });
 
 test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", async ({

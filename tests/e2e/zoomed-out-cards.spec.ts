@@ -1,15 +1,24 @@
 import { readFileSync } from "node:fs";
-import { componentNodes, coveredComponents, wheelZoomTo } from "./support/canvas.ts";
+import type { Locator } from "@playwright/test";
+import { journeyRow } from "./support/analysis-pane.ts";
+import { componentNodes, coveredComponents, settledBoxOf, wheelZoomTo } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
+import { pointOn } from "./support/connections.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("a 29-component design shows its names, status, and steps in its stored layout", async ({ page }) => {
+const layerOf = (connection: Locator): Promise<number> =>
+  connection.locator("..").evaluate((svg) => Number(getComputedStyle(svg).zIndex));
+
+test("a 29-component design shows its names, status, steps, and merged connections in its stored layout", async ({
+  page,
+}) => {
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
+
   const busyNumbers = componentNode(page, "Elasticsearch").locator("[data-numbers]");
   await expect(busyNumbers).toContainText("83%", { timeout: 30_000 });
   await expect(busyNumbers).toBeVisible();
@@ -67,6 +76,34 @@ test("a 29-component design shows its names, status, and steps in its stored lay
   await expect.poll(() => legibleNames(page, 6)).toHaveLength(29);
   await expect(step).toBeVisible();
   await expect(busyNumbers).toBeVisible();
+
+  await test.step("a connection in a trunk can be inspected, selected, and highlighted on its own", async () => {
+    await journeyRow(page, "Checkout").click();
+    await expect(step).toHaveCount(0);
+    await page.keyboard.press("Shift+1");
+    await settledBoxOf(componentNode(page, "Order service"));
+    await expect(componentNode(page, "Elasticsearch").locator("[data-numbers]")).toBeVisible();
+    await wheelZoomTo(page, 0.5);
+    const order = page.getByRole("group", { name: /^API gateway to Order service/ });
+    const search = page.getByRole("group", { name: /^API gateway to Search service/ });
+    const labels = page.locator("[data-label-of]");
+    expect(await pointOn(order, 0)).toEqual(await pointOn(search, 0));
+    await expect(labels).toHaveCount(0);
+
+    const { x, y } = await pointOn(search, 1);
+    await page.mouse.move(x - 10, y);
+    await expect(labels).toHaveText(/Browse only.*req\/s/);
+    await page.mouse.click(x - 10, y);
+    await expect(search).toHaveClass(/selected/);
+    expect(await layerOf(search)).toBeGreaterThan(await layerOf(order));
+
+    await page.keyboard.press("Escape");
+    await page
+      .getByRole("button", { name: /^Checkout/ })
+      .first()
+      .click();
+    await expect.poll(async () => (await layerOf(order)) - (await layerOf(search))).toBeGreaterThan(0);
+  });
 });
 
 test("zoom to fit shows a design that is too wide for the minimum zoom", async ({ page }) => {
