@@ -1,7 +1,7 @@
 import { test } from "vitest";
-import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { fiveComponents, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { compareCommands } from "./support/compare-commands.ts";
 
-test.each(realisticDesigns)("analyze $id", ({ fileName, text }) =>
+test.each([fiveComponents, ...realisticDesigns])("analyze $id", ({ fileName, text }) =>
   compareCommands(`analyze ${fileName}`, { [fileName]: text }),
 );

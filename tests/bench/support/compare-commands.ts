@@ -15,9 +15,9 @@ const [cli, baselineCli] = [bundleCli(root), await bundleBaselineCli()];
 
 /** Tighter limits, by baseline commit and command line. */
 const speedups: Readonly<Record<string, Costs>> = {
-  "67a62ecd analyze food.plimsoll.json": { "CPU time, s": 0.6 },
-  "67a62ecd analyze food.json --json": { "CPU time, s": 0.6 },
-  "67a62ecd report food.json --out report.pdf --force": { "CPU time, s": 0.6 },
+  "f671b285 analyze food.plimsoll.json": { "CPU time, s": 0.85 },
+  "f671b285 analyze five-components.line.txt": { "CPU time, s": 0.85 },
+  "f671b285 analyze fediverse-server.line.txt": { "CPU time, s": 0.45 },
 };
 
 /** Another command of this checkout, or fixed limits. */
@@ -58,6 +58,8 @@ function measureProcess(program: string, line: string, cwd: string, expectedErro
   const args = ["--eval", launcher, "--", "--import", usageHook, program, ...line.split(" ")];
   const { status, stderr } = spawnSync(process.execPath, args, {
     cwd,
+    // The limits also apply to a first run, which has no cache.
+    env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" },
     stdio: ["ignore", "ignore", "pipe"],
     encoding: "utf8",
   });

@@ -36,3 +36,9 @@ export const realisticDesigns: readonly DesignCase[] = readdirSync(folder)
 export function generatedDesigns(count: number, size?: number): readonly DesignCase[] {
   return range(count).map((index) => toCase(`seed-${index + 1}.line.txt`, generateSketch(index + 1, size)));
 }
+
+/** A typical first line of quick add. */
+export const fiveComponents: DesignCase = toCase(
+  "five-components.line.txt",
+  "users 2000/s -> load balancer -> api -> redis cache, postgres",
+);
