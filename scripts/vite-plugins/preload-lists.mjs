@@ -11,7 +11,7 @@ export function preloadLists() {
   /** @type {import("vite").ResolveModulePreloadDependenciesFn} */
   const resolveDependencies = (_file, dependencies, { hostId }) => {
     // Preloading adds elements to the document, and a worker has none.
-    if (/\.worker-|\/run-background-analysis-/.test(hostId)) return [];
+    if (/\.worker-|\/background-runner-/.test(hostId)) return [];
     const loaded = closureOf([hostId], (name) => importsByChunk.get(name) ?? []);
     return dependencies.filter((name) => !loaded.has(name));
   };

@@ -11,7 +11,7 @@ const entryPoints = [
   "src/core/calibration/calibrate.ts",
   "src/core/metrics/simulation/simulate-design.ts",
   "src/editor/workers/analysis-loop.ts",
-  "src/editor/workers/run-background-analysis.ts",
+  "src/editor/workers/background-runner.ts",
   "src/features/interview/model/on-call/pick-incident.ts",
   "src/io/import/apply-measurements.ts",
   // These only validate the routes that the user wrote.

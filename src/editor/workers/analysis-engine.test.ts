@@ -69,6 +69,16 @@ test("stages of an earlier request are dropped, even if it has the same revision
   expect(responses).toMatchObject([{ type: "details", revision: 5, load: 1 }]);
 });
 
+test("the curve is requested again after a request without it", () => {
+  const { workers, engine } = setUp();
+  engine.analyze(request(1));
+  engine.changeLoad({ load: 1, withCurve: false });
+  engine.changeLoad(atLoad(1));
+  workers[0]?.respond(details(1));
+  vi.advanceTimersByTime(20);
+  expect(workers[0]?.messages).toMatchObject([atLoad(1), atLoad(1)]);
+});
+
 test("one load is in flight at a time, only the latest is sent, and at most 60 per second", () => {
   const { workers, engine } = setUp();
   const expectSent = (...loads: number[]) => expect(workers[0]?.messages).toMatchObject(loads.map(atLoad));

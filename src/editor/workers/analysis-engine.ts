@@ -113,7 +113,7 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
       if (latest === null) return;
       const { load, withCurve, pathsOf = [] } = latest;
       const hasPaths = isSubset(request.pathsOf ?? [], pathsOf);
-      if (request.load === load && hasPaths && (withCurve || !request.withCurve)) return;
+      if (request.load === load && hasPaths && request.withCurve === withCurve) return;
       latest = { ...latest, ...request };
       sendLoadIfChanged();
     },

@@ -42,13 +42,13 @@ test("a headline comes first, except for a load change while details are open", 
   await analyze(design(50, 60), { withCurve: true });
   await changeLoad(1.5, { withCurve: true });
   await changeLoad(1.2, { showsDetails: true });
-  expect(types()).toEqual(["headline", "details", "curve", "headline", "details", "details"]);
+  expect(types()).toEqual(["headline", "details", "curve", "headline", "details", "curve", "details"]);
   expect(stages[0]).toMatchObject({ headline: { loadLimit: { cause: "latency" } } });
   expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.6, 6);
 });
 
 test("auto-sized counts and the curve follow a load change, and max throughput stays", async () => {
-  const { analyze, changeLoad, types, reports } = startAnalysisLoop();
+  const { analyze, changeLoad, stages, reports } = startAnalysisLoop();
   await analyze(sketchFrom("client 1k/s -> lb -> gateway -> service -> database"), { withCurve: true });
   const before = reports().at(-1);
   await changeLoad(12, { withCurve: true });
@@ -58,17 +58,21 @@ test("auto-sized counts and the curve follow a load change, and max throughput s
     ...before?.withScaling,
     loadLimit: expect.objectContaining({ node: "database" }),
   });
-  expect(types().filter((type) => type === "curve")).toHaveLength(2);
+  const curves = stages.flatMap((stage) => (stage.type === "curve" ? [stage.points] : []));
+  expect(curves).toHaveLength(2);
+  expect(curves[1]).not.toEqual(curves[0]);
 });
 
-test("a load curve that is interrupted by a load change is sent once and is identical", async () => {
+test("a load curve that is interrupted by a load change is identical at each later load", async () => {
   const [direct, moved] = [startAnalysisLoop(), slowLoop()];
   await direct.analyze(design(50), { withCurve: true });
   await moved.analyze(design(50));
   void moved.changeLoad(1, { withCurve: true });
   for (let turn = 0; turn < 8; turn++) await new Promise((resolve) => setImmediate(resolve));
   for (const load of [0.5, 0.6]) await moved.changeLoad(load, { withCurve: true });
-  expect(moved.stages.filter(({ type }) => type === "curve")).toEqual([{ ...direct.stages[2], load: 0.5 }]);
+  expect(moved.stages.filter(({ type }) => type === "curve")).toEqual(
+    [0.5, 0.6].map((load) => ({ ...direct.stages[2], load })),
+  );
 });
 
 test("a slow search for max throughput doesn't delay the other metrics or change the final report", async () => {

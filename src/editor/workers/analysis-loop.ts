@@ -1,6 +1,5 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { dependsOnSizingLoad, sizedFor } from "#src/core/compile/sizing-load.ts";
-import { once } from "#src/core/util/once.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import type { AnalysisRequest, AnalysisStage, LoadRequest } from "#src/editor/session/ports.ts";
@@ -17,7 +16,7 @@ interface AnalysisLoopOptions extends StageContext {
 export function createAnalysisLoop(options: AnalysisLoopOptions): (message: AnalysisMessage) => Promise<void> {
   const { catalog, post, yieldToEventLoop, nowMs } = options;
   const encode = createStageEncoder();
-  let compiled: (() => ReturnType<typeof compile>) | undefined;
+  let latest: { readonly request: AnalysisRequest; stages: ReturnType<typeof compile> | null } | undefined;
   let running: AbortController | undefined;
 
   function compile({
@@ -49,13 +48,14 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
     const { signal } = running;
     const { serial, load } = message;
     const send = (stage: AnalysisStage): void => post(encode({ ...stage, serial, load }));
-    if (message.type === "analyse") compiled = once(() => compile(message));
+    if (message.type === "analyse") latest = { request: message, stages: null };
     // Yield first, so that only the last of several queued designs is compiled.
     await yieldToEventLoop();
-    if (signal.aborted) return;
+    if (signal.aborted || latest === undefined) return;
     try {
       let sliceEndMs = nowMs() + sliceMs;
-      for (const step of compiled?.()(message) ?? []) {
+      latest.stages ??= compile(latest.request);
+      for (const step of latest.stages(message)) {
         if (step instanceof Promise) await step;
         else if (step !== undefined) send(step);
         else if (nowMs() < sliceEndMs) continue;
@@ -64,7 +64,10 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
         sliceEndMs = nowMs() + sliceMs;
       }
     } catch (error) {
-      if (!signal.aborted) send({ type: "failure", message: errorMessageOf(error) });
+      if (signal.aborted) return;
+      // The next request can't continue a computation that threw.
+      latest.stages = null;
+      send({ type: "failure", message: errorMessageOf(error) });
     }
   };
 }

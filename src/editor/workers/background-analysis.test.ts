@@ -2,21 +2,26 @@ import { expect, test, vi } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type {
-  BackgroundAnalysisQuery,
-  BackgroundAnalysisRequest,
-  BackgroundAnalysisResponse,
-} from "#src/editor/session/ports.ts";
+import type { BackgroundAnalysisQuery, BackgroundAnalysisResponse } from "#src/editor/session/ports.ts";
 import { createFakeWorkers } from "#tests/support/editor/fake-worker.ts";
-import { createBackgroundAnalysisEngine } from "./background-analysis-engine.ts";
-import { runBackgroundAnalysis } from "./run-background-analysis.ts";
+import { type BackgroundAnalysisMessage, createBackgroundAnalysisEngine } from "./background-analysis-engine.ts";
+import { createBackgroundRunner } from "./background-runner.ts";
 
-function design(): Design {
+function design(rate = 3000): Design {
+  const latencyTargets = [{ percentile: 99, ms: 500 }];
   const read = readDesignFile(
     JSON.stringify({
       format: "plimsoll",
       version: 1,
-      journeys: [{ id: "j", source: "client", ratePerSecond: 3000, ranges: { ratePerSecond: [2000, 4000] } }],
+      journeys: [
+        {
+          id: "j",
+          source: "client",
+          latencyTargets,
+          ratePerSecond: rate,
+          ranges: { ratePerSecond: [rate / 1.5, rate / 0.75] },
+        },
+      ],
       nodes: [
         { id: "client", kind: "client" },
         { id: "api", kind: "service" },
@@ -75,20 +80,73 @@ test("a worker crash is reported, and the next background analysis starts a new 
   expect(workers).toHaveLength(2);
 });
 
-/** Runs a query through the engine and the worker's code. */
-async function responsesTo(query: BackgroundAnalysisQuery, stepMs = 0): Promise<readonly BackgroundAnalysisResponse[]> {
+/** Returns a function that runs a query through the engine and the code of one worker. */
+function connect(stepMs = 0) {
   const { workers, engine } = setUp();
-  const responses: BackgroundAnalysisResponse[] = [];
-  engine.start({ design: design(), question: query }, (response) => responses.push(response));
   let now = 0;
-  await runBackgroundAnalysis(structuredClone(workers[0]?.messages[0]) as BackgroundAnalysisRequest, {
+  const run = createBackgroundRunner({
     catalog,
     runTrials: vi.fn(),
     post: (response) => workers[0]?.respond(structuredClone(response)),
     nowMs: () => (now += stepMs),
   });
-  return responses;
+  return async (query: BackgroundAnalysisQuery, subject = design()) => {
+    const responses: BackgroundAnalysisResponse[] = [];
+    engine.start({ design: subject, question: query }, (response) => responses.push(response));
+    await Promise.resolve();
+    await run(structuredClone(workers[0]?.messages.at(-1)) as BackgroundAnalysisMessage);
+    return responses;
+  };
 }
+
+const responsesTo = (query: BackgroundAnalysisQuery, stepMs = 0) => connect(stepMs)(query);
+
+const fixes = { type: "fixes", load: 1, whatIfEffects: [] } as const;
+const likely = { ...fixes, type: "likely", shown: null, journeys: [] } as const;
+
+test("analyses of one design compile it once", async () => {
+  const run = connect();
+  const healthy = design(600);
+  await run(likely, healthy);
+  // Compiling looks up each component's type.
+  const lookUpKind = vi.spyOn(catalog, "get");
+  expect(await run(fixes, healthy)).toEqual([{ type: "result", value: [] }]);
+  expect(lookUpKind).not.toHaveBeenCalled();
+  await run(fixes, design(600));
+  expect(lookUpKind).toHaveBeenCalled();
+  lookUpKind.mockRestore();
+});
+
+test("a used worker agrees with a new one after the load, scenario, or design changes", async () => {
+  const run = connect();
+  const first = design(600);
+  const cases: readonly (readonly [BackgroundAnalysisQuery, Design])[] = [
+    [fixes, first],
+    [likely, first],
+    [{ ...likely, load: 2 }, first],
+    [{ ...likely, load: 2, whatIfEffects: [{ type: "down", target: "api" }] }, first],
+    [likely, first],
+    [likely, design(900)],
+  ];
+  let previous: unknown;
+  for (const [query, subject] of cases) {
+    const responses = await run(query, subject);
+    expect(responses).toMatchObject([{ type: "result" }]);
+    expect(responses).toEqual(await connect()(query, subject));
+    expect(responses).not.toEqual(previous);
+    previous = responses;
+  }
+});
+
+test("bands are computed only on request, and don't change the ranges", async () => {
+  const run = connect();
+  const healthy = design(600);
+  const plain = await run(likely, healthy);
+  const banded = await run({ ...likely, withBands: true }, healthy);
+  expect(plain).not.toHaveProperty("0.value.journeys.0.band");
+  expect(banded).toHaveProperty("0.value.journeys.0.band.0.p99Ms");
+  expect(banded).toMatchObject(plain);
+});
 
 test("the worker computes capacity plans, and reports progress", async () => {
   const responses = await responsesTo(question, 120);

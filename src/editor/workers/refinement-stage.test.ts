@@ -9,7 +9,7 @@ import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { designOf, reportOf } from "../../../tests/models/design-reports.ts";
 import { boundedQueueDesign } from "../../../tests/models/refinement/designs.ts";
-import { runBackgroundAnalysis } from "./run-background-analysis.ts";
+import { createBackgroundRunner } from "./background-runner.ts";
 
 const design = designOf(boundedQueueDesign());
 
@@ -39,6 +39,23 @@ test("refines only the load that the slider settles on, and remembers the result
   expect(reports().at(-1)?.journeys).toMatchObject(journeys);
 });
 
+test("requesting the curve during a refinement keeps the estimate, and gives the same result", async () => {
+  let nowMs = 0;
+  const { analyze, changeLoad, reports, stages, types, untilCount } = startAnalysisLoop(() => (nowMs += 10));
+  void analyze(design);
+  while (!types().includes("refinement")) await untilCount(stages.length + 1);
+  // Each step of the simulation reads the clock.
+  const resumeAtMs = nowMs + 100;
+  while (nowMs < resumeAtMs) await new Promise((resolve) => setImmediate(resolve));
+  const shownCount = reports().length;
+  await changeLoad(1, { withCurve: true });
+  const labels = reports().slice(shownCount).map(describeReport);
+  expect([...new Set(labels)]).toEqual(["1 estimate", "1 simulated"]);
+  expect(types()).toContain("curve");
+  const { nodes } = refinedReport({ ...reportOf(boundedQueueDesign()), catalog });
+  expect(reports().at(-1)).toMatchObject({ nodes });
+});
+
 test("with refinesFirst, sends only the final report", async () => {
   const { analyze, reports, types } = startAnalysisLoop();
   for (const load of [1, 0.01]) await analyze(design, { load, refinesFirst: true });
@@ -55,7 +72,7 @@ test("likely ranges match the refined report, and appear beside no other", async
   const question = { ...queryFor("likely", state()), shown: refined, journeys: [] };
   session.startBackgroundAnalysis(question);
   const options = { catalog, runTrials: vi.fn(), nowMs: () => 0, post: backgroundAnalysisEngine.listener };
-  await runBackgroundAnalysis(structuredClone({ design, question }), options);
+  await createBackgroundRunner(options)(structuredClone({ type: "study", designId: 1, design, question }));
 
   const solved = { ...reportOf(boundedQueueDesign()), design, catalog, whatIfEffects: [] };
   expect(currentLikelyRanges(state())).toMatchObject(likelyRanges(solved, { shown: refinedReport(solved) }));

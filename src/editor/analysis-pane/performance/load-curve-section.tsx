@@ -9,6 +9,7 @@ import {
 } from "#src/core/metrics/headline-metrics.ts";
 import { formatLikelyRange } from "#src/core/metrics/text/likely-text.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
@@ -21,12 +22,18 @@ import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
+import { kneeText, type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
 
 const views = labeledOptions({ latency: "Latency", throughput: "Throughput" });
 
 type View = (typeof views)[number]["value"];
+
+/** Almost every curve has a knee, so reserving its row keeps the content below still. */
+const pendingKneeRow = {
+  Metric: { text: kneeText.label, note: kneeText.detail },
+  "Total traffic": { text: "…" },
+};
 
 /** Charts a journey's latency or throughput as all traffic grows, and lists the loads at which behavior changes. */
 export function LoadCurveSection(props: JourneyViewProps) {
@@ -35,34 +42,31 @@ export function LoadCurveSection(props: JourneyViewProps) {
   const [view, setView] = useState<View>("latency");
   useEffect(() => session.subscribeToCurve(), [session]);
   const curve = useSession((state) => state.curve);
+  const likely = useLikelyRanges({ withBands: view === "latency" });
   const thresholds = loadThresholds(design, report, curve === null ? null : findKneeLoad(curve, journey.id));
   const peakRate = peakRateOf(report);
+  const rows = thresholds.map(({ label, detail, load, metric }) => ({
+    Metric: { text: label, note: detail },
+    "Total traffic": {
+      text: formatThroughput(report, load * peakRate),
+      value: load,
+      metric,
+      metricTitle: label.toLowerCase(),
+    },
+  }));
   return (
     <PaneSection
       id="load-curve"
       aside={<SegmentedControl label="Chart" value={view} options={views} onChange={setView} />}
     >
-      <div className={styles["chart"]}>
+      <div className={styles["chart"]} aria-busy={curve === null}>
         {curve === null ? (
           <PaneNote>Computing the curve.</PaneNote>
         ) : (
-          <Chart {...props} view={view} curve={curve} thresholds={thresholds} />
+          <Chart {...props} view={view} curve={curve} likely={likely} thresholds={thresholds} />
         )}
       </div>
-      <BlockView
-        blocks={dataTable(
-          "Load thresholds",
-          thresholds.map(({ label, detail, load, metric }) => ({
-            Metric: { text: label, note: detail },
-            "Total traffic": {
-              text: formatThroughput(report, load * peakRate),
-              value: load,
-              metric,
-              metricTitle: label.toLowerCase(),
-            },
-          })),
-        )}
-      />
+      <BlockView blocks={dataTable("Load thresholds", curve === null ? [pendingKneeRow, ...rows] : rows)} />
       {report.maxLoad === null ? <PaneNote>No component saturates at any load.</PaneNote> : null}
       {isRaisedByScaling(report) ? (
         <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>
@@ -74,11 +78,11 @@ export function LoadCurveSection(props: JourneyViewProps) {
 interface ChartProps extends JourneyViewProps {
   readonly view: View;
   readonly curve: readonly LoadCurvePoint[];
+  readonly likely: LikelyRanges | null;
   readonly thresholds: readonly LoadThreshold[];
 }
 
-function Chart({ design, report, journey, view, curve, thresholds }: ChartProps) {
-  const likely = useLikelyRanges();
+function Chart({ design, report, journey, view, curve, likely, thresholds }: ChartProps) {
   const name = journeyName(design, journey.id);
   const peakRate = peakRateOf(report);
   const points = curve.map((point) => findById(point.journeys, journey.id));

@@ -16,6 +16,8 @@ export interface LoadThreshold {
   readonly marker?: { readonly label: string; readonly tone: "near" | "over" };
 }
 
+export const kneeText = { label: "Knee", detail: "latency starts to outgrow throughput" };
+
 /** Returns the thresholds in order of load. `knee` is the result of `findKneeLoad`. */
 export function loadThresholds(design: Design, report: AnalysisReport, knee: number | null): readonly LoadThreshold[] {
   const { loadLimit, retrySafeUpToLoad: safe, retryStableUpToLoad: stable } = report;
@@ -23,7 +25,7 @@ export function loadThresholds(design: Design, report: AnalysisReport, knee: num
   const isBeforeSaturation = (load: number): boolean => bottleneck === undefined || load < bottleneck.load * 0.999;
   const thresholds: LoadThreshold[] = [];
   if (knee !== null && isBeforeSaturation(knee)) {
-    thresholds.push({ label: "Knee", detail: "latency starts to outgrow throughput", load: knee });
+    thresholds.push({ ...kneeText, load: knee });
   }
   const isEarlyStorm = loadLimit?.cause === "retry-storm" && loadLimit.load * 1.001 < (stable ?? 0);
   const isScalable = isRaisedByScaling(report);
