@@ -1,0 +1,59 @@
+import { expect, it } from "vitest";
+import type { ModelGap } from "#src/core/compile/refinement/model-gap.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
+import { clearlyPasses } from "./clearly-passes.ts";
+
+const { report } = solve(sketchFrom("users reads 10/s -> api x2"));
+const journey = report.journeys[0]?.id ?? "";
+/** Gives a margin of 1.5×. */
+const gap: ModelGap = { reason: "", node: 1, error: 0.25 };
+
+interface Metrics {
+  readonly utilization?: number;
+  readonly errorRate?: number;
+  readonly slos?: readonly SloResult[];
+}
+
+function reportWith({ utilization = 0.1, errorRate = 0, slos = [] }: Metrics): AnalysisReport {
+  const availability = 0.999;
+  const answeredRatio = availability * (1 - errorRate);
+  return {
+    ...report,
+    nodes: report.nodes.map((node) => ({ ...node, demandUtilization: utilization })),
+    journeys: report.journeys.map((each) => ({ ...each, errorRate, availability, answeredRatio })),
+    verdict: { ...report.verdict, slos },
+  };
+}
+
+const p99 = (actual: number): SloResult[] => [
+  { type: "latency", journey, percentile: 99, target: 300, actual, met: true },
+];
+const uptime: SloResult[] = [{ type: "availability", journey, target: 0.998, actual: 0.999, met: true }];
+const cost = (actual: number): SloResult[] => [{ type: "budget", target: 100, actual, met: actual <= 100 }];
+
+// At this margin, an error rate of 1.12% can be 5%, and one of 0.0032% can be 0.1%.
+it.each<[string, Metrics, Metrics]>([
+  ["latency", { slos: p99(199) }, { slos: p99(201) }],
+  ["utilization", { utilization: 0.59 }, { utilization: 0.61 }],
+  ["error rate", { errorRate: 0.011 }, { errorRate: 0.012 }],
+  ["errors under an availability SLO", { slos: uptime, errorRate: 3e-5 }, { slos: uptime, errorRate: 4e-5 }],
+  ["errors under a latency SLO", { slos: p99(10), errorRate: 3e-5 }, { slos: p99(10), errorRate: 4e-5 }],
+  ["cost", { slos: cost(100) }, { slos: cost(101) }],
+])("passes only within the margin for %s", (_, inside, outside) => {
+  expect(clearlyPasses(reportWith(inside), [gap])).toBe(true);
+  expect(clearlyPasses(reportWith(outside), [gap])).toBe(false);
+});
+
+it.each<[string, boolean, ModelGap[]]>([
+  ["an error of 49%", true, [{ ...gap, error: 0.49 }]],
+  ["an error of 50%", false, [{ ...gap, error: 0.5 }]],
+  ["errors that add up to 50%", false, [gap, gap]],
+  ["a large error in a background delay", true, [gap, { ...gap, error: 1, isBackgroundDelay: true }]],
+  ["an unstable backlog", false, [{ ...gap, isUnstable: true }]],
+  ["ejections", false, [{ ...gap, cycleMs: 30_000 }]],
+])("trusts the formulas with %s: %s", (_, isTrusted, gaps) => {
+  expect(clearlyPasses(reportWith({}), gaps)).toBe(isTrusted);
+});

@@ -1,0 +1,45 @@
+import type { ModelGap } from "#src/core/compile/refinement/model-gap.ts";
+import { maxErrorRate, successRateWithoutOutages } from "#src/core/compile/results/slo-verdict.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { passesAsRead, type SloResult } from "#src/core/results/verdict-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+
+/** Above this utilization, queueing delay is about ten times the work, so a change hasn't fixed the component. */
+export const maxFixedUtilization = 0.9;
+/** From this estimated error on, a formula can be off by a multiple. */
+const maxFormulaError = 0.5;
+/** Failed requests count as slow. They barely move a percentile while they're at most this fraction of its tail. */
+const maxFailedTailFraction = 0.1;
+
+/**
+ * Whether a design passes even if the formulas are off by twice their estimated error, so that its verdict needs no
+ * simulation. The budget needs no margin, because a simulation doesn't change the cost.
+ */
+export function clearlyPasses(report: AnalysisReport, gaps: readonly ModelGap[]): boolean {
+  const { verdict, nodes, journeys } = report;
+  const formulaError = sumBy(gaps, (gap) => (gap.isBackgroundDelay ? 0 : gap.error));
+  if (!passesAsRead(verdict) || formulaError >= maxFormulaError || gaps.some(failsInBursts)) return false;
+  const margin = 1 + 2 * formulaError;
+  const hasHeadroom = nodes.every((node) => node.demandUtilization * margin <= maxFixedUtilization);
+  return hasHeadroom && journeys.every((journey) => meetsSlos(journey, verdict.slos, margin));
+}
+
+/** The analytic error rate says little about ejections or a backlog that only some runs have. */
+function failsInBursts({ isUnstable, cycleMs }: ModelGap): boolean {
+  return isUnstable === true || cycleMs !== undefined;
+}
+
+function meetsSlos(journey: JourneyReport, slos: readonly SloResult[], margin: number): boolean {
+  if (journey.offeredPerSecond === 0) return true;
+  const analyticErrorRate = Math.max(0, 1 - successRateWithoutOutages(journey));
+  // Timeouts and rejections are tail events. Stretching an exponential tail by m raises a probability p to p^(1/m).
+  const errorRate = analyticErrorRate ** (1 / margin);
+  if (errorRate > maxErrorRate) return false;
+  return slos.every((slo) => {
+    if (slo.type === "budget" || slo.journey !== journey.id) return true;
+    if (slo.type === "availability") return journey.availability * (1 - errorRate) >= slo.target;
+    const tailFraction = 1 - slo.percentile / 100;
+    const isFast = slo.actual !== null && slo.actual * margin <= slo.target;
+    return isFast && errorRate <= maxFailedTailFraction * tailFraction;
+  });
+}
