@@ -1,10 +1,13 @@
 import { expect, it } from "vitest";
-import { findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
+import { estimateQuestions, findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
 import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
+import type { AnswerSyntax } from "#src/core/assumptions/questions/question.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
+import { fiveComponents } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
-import { previewAnswer, questionsOf } from "./design-questions.ts";
+import { openQuestionsOf, previewAnswer, questionsOf } from "./design-questions.ts";
 import { withAnswer } from "./plan-edit.ts";
 import { writeStatement } from "./write-statement.ts";
 
@@ -48,20 +51,51 @@ it("keeps the question on screen first while it's open, even if it no longer mat
   expect(firstOf("cdn 60% hit rate", "hit-ratio:cdn")).toBe("split");
 });
 
-it("solves the answers after one that changes the verdict only if their results are needed", () => {
-  const state = solve(sketchFrom("users reads 60000/s -> api -> redis, postgres"));
+/** Records each answer that's applied. `misread` changes its text first. */
+function recordAnswers(sketch: string, misread = (text: string): string => text) {
+  const state = solve(sketchFrom(sketch));
   const applied: string[] = [];
-  const open = findQuestions(state, [], {
+  const syntax: AnswerSyntax = {
     write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
     apply: (text) => {
       applied.push(text);
-      return withAnswer(state.design, text);
+      return withAnswer(state.design, misread(text));
     },
-  }).find(({ type }) => type === "share");
-  const early = [...applied];
-  const answers = open?.solve().answers ?? [];
+  };
+  return { state, syntax, applied };
+}
+
+it("lists questions that clearly matter without solving an answer", () => {
+  const { state, syntax, applied } = recordAnswers(fiveComponents.text);
+  const listed = estimateQuestions(state, [], syntax);
+  expect(listed).toHaveLength(3);
+  expect(applied).toEqual([]);
+  expect(idsOf(findQuestions(state, [], syntax))).toEqual(idsOf(listed));
+  expect(applied).toHaveLength(9);
+});
+
+it("solves the answers after one that changes the verdict only if their results are needed", () => {
+  const { state, syntax, applied } = recordAnswers("users reads 60000/s -> api -> redis, postgres");
+  estimateQuestions(state, [], syntax);
+  const answers = questionsOf(state, []).find(({ type }) => type === "share")?.answers ?? [];
   expect(answers.map(({ result }) => result.passed)).toEqual([true, false, true]);
-  expect(answers.map(({ text }) => early.includes(text))).toEqual([true, true, false]);
+  expect(answers.map(({ text }) => applied.includes(text))).toEqual([true, true, false]);
+});
+
+it("drops a listed question on solving if the text of its assumed answer changes the results", () => {
+  const { state, syntax } = recordAnswers(fiveComponents.text, (text) => text.replace("80%", "20%"));
+  expect(estimateQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["share", "hit-ratio", "mix"]);
+  expect(findQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["share", "mix"]);
+});
+
+it.each([
+  ["the only question", 0, "users 200/s -> api gateway -> lambda -> dynamodb"],
+  ["a rare call", 3, `${fiveComponents.text}; sensors writes 20/s -> kafka -> worker -> clickhouse`],
+])("doesn't list a question whose estimate is too high: %s", (_, count, sketch) => {
+  const state = solve(sketchFrom(sketch));
+  const listed = idsOf(openQuestionsOf(state, []));
+  expect(listed).toHaveLength(count);
+  expect(listed.toSorted()).toEqual(idsOf(questionsOf(state, [])).toSorted());
 });
 
 it.each([

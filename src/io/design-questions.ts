@@ -1,5 +1,5 @@
-import { findQuestions, type OpenQuestion, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
-import type { AnswerResult, AnswerSyntax, Question } from "#src/core/assumptions/questions/question.ts";
+import { estimateQuestions, findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
+import type { AnswerResult, AnswerSyntax, Candidate, Question } from "#src/core/assumptions/questions/question.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withAnswer } from "./plan-edit.ts";
@@ -10,19 +10,19 @@ export function questionsOf(
   inputs: readonly RankedInput[],
   pinnedId?: string,
 ): readonly Question[] {
-  return openQuestionsOf(state, inputs, pinnedId).map(({ solve }) => solve());
+  return findQuestions(state, inputs, answerSyntaxOf(state), pinnedId);
 }
 
-export function openQuestionsOf(
-  state: SolvedState,
-  inputs: readonly RankedInput[],
-  pinnedId?: string,
-): readonly OpenQuestion[] {
-  const syntax: AnswerSyntax = {
-    write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
-    apply: (text) => withAnswer(state.design, text),
+/** Lists the questions without the results of their answers, which is much faster. */
+export function openQuestionsOf(state: SolvedState, inputs: readonly RankedInput[]): readonly Candidate[] {
+  return estimateQuestions(state, inputs, answerSyntaxOf(state));
+}
+
+function answerSyntaxOf({ design }: SolvedState): AnswerSyntax {
+  return {
+    write: (statement, isTemplate) => writeStatement(design, statement, isTemplate),
+    apply: (text) => withAnswer(design, text),
   };
-  return findQuestions(state, inputs, syntax, pinnedId);
 }
 
 /** Returns the result of a typed answer, with the traffic of these connections. Null if it doesn't apply. */

@@ -34,6 +34,8 @@ export function QuestionsPage(): ReactElement {
     update({ done: [...round.done, left], orderIds: idsOf([...round.done, ...remaining]), ...change });
   const showOverview = (): void => session.showPage("overview");
   const offersMore = hasMore && status === "current";
+  const hasNone = status === "current" && round === newRound;
+  const emptyTitle = hasNone ? "Plimsoll checked its guesses and has no questions" : emptyTitles[status];
   return (
     <>
       <PanePageHeader
@@ -43,7 +45,7 @@ export function QuestionsPage(): ReactElement {
       />
       <div className={styles["page"]}>
         <h3 ref={heading} tabIndex={-1} aria-live="polite">
-          {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitles[status]))}
+          {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitle))}
         </h3>
         {question === undefined ? (
           <div className={styles["actions"]}>
