@@ -1,6 +1,7 @@
 import { expect, test } from "@playwright/test";
-import { componentNode, currentLoad, dropFile, loadSlider } from "../e2e/support/editor.ts";
-import { compareEditors, readWhenIdle } from "./support/compare-editors.ts";
+import { boxOf } from "../e2e/support/canvas.ts";
+import { componentNode, currentLoad, dropFile, loadSlider, openTemplate } from "../e2e/support/editor.ts";
+import { compareEditors, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
 import { metricsText } from "./support/gestures.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
 
@@ -9,11 +10,7 @@ import { linkedSystemsFile } from "./support/linked-systems.ts";
 const typedLine = "booking api ~> kafka -> mail worker";
 
 test("the load slider and quick add", async ({ browser }) => {
-  const system = await browser.newBrowserCDPSession();
-  const clock = async () => {
-    const { processInfo } = await system.send("SystemInfo.getProcessInfo");
-    return processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
-  };
+  const clock = await startBrowserClock(browser);
   await compareEditors("100 components, browser CPU ms", async (url) => {
     // The progress animation would add more CPU time on a busier machine.
     const page = await browser.newPage({ reducedMotion: "reduce" });
@@ -47,4 +44,32 @@ test("the load slider and quick add", async ({ browser }) => {
       "adding three components": addingMs,
     };
   });
+});
+
+/** A drag feels unresponsive above 100 ms. The limit is doubled because the machine might be shared. */
+const maxTaskMs = 200;
+
+test("the longest task while dragging the load slider", async ({ page }) => {
+  await openTemplate(page);
+  const bottleneck = componentNode(page, "Redirect API");
+  await expect(bottleneck).toHaveAccessibleName(/utilization/);
+  const { x, y, width, height } = await boxOf(loadSlider(page));
+  const moveTo = (offset: number) => page.mouse.move(x + width / 2 + offset, y + height / 2, { steps: 20 });
+  await loadSlider(page).hover();
+  const durations = await page.evaluateHandle(() => {
+    const found: number[] = [];
+    new PerformanceObserver((list) => {
+      for (const { duration } of list.getEntries()) found.push(duration);
+    }).observe({ entryTypes: ["longtask"] });
+    return found;
+  });
+  await page.mouse.down();
+  await moveTo(80);
+  await expect(bottleneck).toHaveAccessibleName(/overloaded/);
+  await moveTo(-80);
+  await page.mouse.up();
+  await expect(bottleneck).not.toHaveAccessibleName(/overloaded/);
+  const longestMs = Math.max(0, ...(await durations.jsonValue()));
+  console.log(`\nLongest task above 50 ms in a drag: ${longestMs} ms (limit: ${maxTaskMs})`);
+  expect(longestMs).toBeLessThanOrEqual(maxTaskMs);
 });

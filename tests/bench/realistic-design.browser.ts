@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { type Browser, expect, test } from "@playwright/test";
 import { openJourney } from "../e2e/support/analysis-pane.ts";
 import { dropFile, loadSlider } from "../e2e/support/editor.ts";
-import { compareEditors, readWhenIdle } from "./support/compare-editors.ts";
+import { compareEditors, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
 
 // Measures elapsed time from an input event until all four tiles have their final values, so it needs a quiet machine.
@@ -60,11 +60,7 @@ function median(values: readonly number[]): number {
 
 /** Opens the home page as a first-time visitor. */
 async function openHome(browser: Browser, url: string) {
-  const system = await browser.newBrowserCDPSession();
-  const clock = async (): Promise<number> => {
-    const { processInfo } = await system.send("SystemInfo.getProcessInfo");
-    return processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
-  };
+  const clock = await startBrowserClock(browser);
   const page = await browser.newPage();
   await page.addInitScript(markInputsAndTiles);
   await page.goto(url);

@@ -1,8 +1,10 @@
+import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import { waitForBackgroundResults } from "../bench/support/background-results.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { answer } from "./support/analysis-pane.ts";
+import { answer, openJourney, openSection, openTab } from "./support/analysis-pane.ts";
 import { addComponent, boxOf, connections, coveredComponents, openEmptyDesign } from "./support/canvas.ts";
-import { componentNode, loadSlider, numberIn, runCommand, utilization } from "./support/editor.ts";
+import { componentNode, dropFile, loadSlider, numberIn, openHome, runCommand, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1440, height: 900 } });
@@ -113,5 +115,54 @@ test("by keyboard, a user overloads a new database and applies each fix", async 
     await expect(loadSlider(page)).toHaveAttribute("aria-valuenow", "1");
     await expect(loadField(page)).toHaveValue("12,000");
     await expect(answer(page)).toHaveText(previewed, { useInnerText: true });
+  });
+});
+
+/** Runs in the page. Marks each analysis worker that starts, and each curve or band that one sends. */
+function markWork(): void {
+  localStorage.setItem("plimsoll.panes", JSON.stringify({ isRightFolded: false }));
+  window.Worker = class extends Worker {
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options);
+      if (options?.name !== "analysis") return;
+      performance.mark("worker");
+      this.addEventListener("message", ({ data }) => {
+        if (data.type === "curve") performance.mark("curve");
+        if (data.value?.journeys?.[0]?.band !== undefined) performance.mark("band");
+      });
+    }
+  };
+}
+
+test("editing an overloaded design starts no worker and computes no hidden chart", async ({ page }) => {
+  const file = new URL("../support/realistic/designs/fediverse-server.line.txt", import.meta.url);
+  const count = (mark: string) => page.evaluate((name) => performance.getEntriesByName(name).length, mark);
+  await page.addInitScript(markWork);
+  await openHome(page);
+  await dropFile(page, "fediverse-server.line.txt", readFileSync(file));
+  await openJourney(page, "Members: reads");
+  await waitForBackgroundResults(page);
+  const workerCount = await count("worker");
+  expect(workerCount).toBeGreaterThan(1);
+  // No edit interrupts a job, because a slow machine would then replace the worker.
+  for (const rate of [950, 850]) {
+    await page.getByLabel("Rate of Members: reads", { exact: true }).fill(String(rate));
+    await expect(answer(page)).toContainText(`It gets ${rate + 40}`);
+    await waitForBackgroundResults(page);
+    await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
+  }
+  expect(await count("worker")).toBe(workerCount);
+  expect(await count("curve")).toBe(0);
+  expect(await count("band")).toBe(0);
+
+  await test.step("opening the chart computes it, and doesn't change the tiles", async () => {
+    const tiles = page.getByRole("list", { name: "Key metrics" });
+    const before = await tiles.innerText();
+    const chart = await openSection(page, "Latency vs. load");
+    await expect.poll(() => count("band"), { timeout: 30_000 }).toBe(1);
+    await expect(chart.getByRole("figure")).toBeVisible();
+    expect(await count("curve")).toBe(1);
+    await openTab(page, "Overview");
+    expect(await tiles.innerText()).toBe(before);
   });
 });

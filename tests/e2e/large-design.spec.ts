@@ -1,11 +1,10 @@
 import { linkedSystemsFile } from "../bench/support/linked-systems.ts";
+import { bySize } from "../support/sample-size.ts";
 import { metricTile, openTab } from "./support/analysis-pane.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a design with 1,000 components shows utilization first and computes the load curve on demand", async ({
-  page,
-}) => {
+test("a large design shows utilization first and computes the load curve on demand", async ({ page }) => {
   test.slow();
   // Delays all analysis results except utilization until the test releases them. On a fast machine, the intermediate
   // state is otherwise too brief to observe.
@@ -25,10 +24,10 @@ test("a design with 1,000 components shows utilization first and computes the lo
   });
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
-  await dropFile(page, "large.plimsoll.json", linkedSystemsFile(1000));
+  await dropFile(page, "large.plimsoll.json", linkedSystemsFile(bySize({ small: 200, full: 1000 })));
   const slowExpect = expect.configure({ timeout: 60_000 });
   const maxThroughput = metricTile(page, "Max throughput");
-  await slowExpect(page.locator("#canvas-sentence-api-100")).toContainText("170 per second");
+  await slowExpect(page.locator("#canvas-sentence-api-20")).toContainText("114 per second");
   await expect(maxThroughput).toContainText("Computing");
   await page.evaluate(() => window.dispatchEvent(new Event("release")));
   await slowExpect(maxThroughput).toContainText(/\d req\/s/);

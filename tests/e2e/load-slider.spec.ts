@@ -13,11 +13,7 @@ import {
 import { waitForRanges } from "./support/likely-ranges.ts";
 import { expect, test } from "./support/test.ts";
 
-/** A drag feels unresponsive above 100 ms. The limit is doubled because the machine might be shared. */
-const maxTaskMs = 200;
-
-test("dragging the load slider updates metrics, shows overload, and never blocks the UI", async ({ page }) => {
-  await page.addInitScript(recordLongTasks);
+test("dragging the load slider updates metrics and shows overload", async ({ page }) => {
   await openTemplate(page);
   const bottleneck = componentNode(page, "Redirect API");
   await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
@@ -26,7 +22,6 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   const field = page.getByRole("textbox", { name: "Load", exact: true });
   const track = loadSlider(page).locator("..");
   const trackBox = await boxOf(track);
-  await page.evaluate(() => performance.mark("drag"));
 
   const { x, y } = await sliderCenter(page);
   await page.mouse.move(x, y);
@@ -52,7 +47,6 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   await expect(bottleneck).not.toHaveAccessibleName(/overloaded/u);
   await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
   await expect(latency).toContainText(/\d\s?ms/u);
-  expect.soft(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
 
   await page.getByRole("button", { name: "Reset load" }).click();
   await expect(bottleneck).toHaveAccessibleName(/34,700 per second/u);
@@ -89,31 +83,6 @@ async function sliderCenter(page: Page): Promise<{ readonly x: number; readonly 
   const box = await loadSlider(page).boundingBox();
   if (box === null) throw new Error("The load slider isn't visible");
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
-/** Records long tasks. Runs in the page as an init script. */
-function recordLongTasks(): void {
-  const tasks: { readonly startMs: number; readonly durationMs: number }[] = [];
-  Reflect.set(window, "longTasks", tasks);
-  new PerformanceObserver((list) => {
-    for (const { startTime, duration } of list.getEntries()) tasks.push({ startMs: startTime, durationMs: duration });
-  }).observe({ entryTypes: ["longtask"] });
-}
-
-function longTasksSince(page: Page, mark: string): Promise<readonly number[]> {
-  return page.evaluate(
-    ([name, limitMs]) => {
-      const startMs = performance.getEntriesByName(name)[0]?.startTime ?? 0;
-      const tasks: readonly { readonly startMs: number; readonly durationMs: number }[] = Reflect.get(
-        window,
-        "longTasks",
-      );
-      return tasks
-        .filter((task) => task.startMs >= startMs && task.durationMs > limitMs)
-        .map((task) => task.durationMs);
-    },
-    [mark, maxTaskMs] as const,
-  );
 }
 
 test("a short simulation refines the latency after the load settles", async ({ page }) => {

@@ -1,4 +1,4 @@
-import { type Page, test } from "@playwright/test";
+import { type Browser, type Page, test } from "@playwright/test";
 import { readServedFiles } from "#src/server/served-files.mjs";
 import { createStaticServer, listenOnLoopback } from "#src/server/static-server.mjs";
 import { findFreePort } from "../../support/free-port.mjs";
@@ -7,8 +7,8 @@ import { type Costs, compareCosts } from "./ratios.ts";
 
 /** Tighter limits, by baseline commit and title. */
 const speedups: Readonly<Record<string, Costs>> = {
-  "67a62ecd billing, ms until the tiles update": { "median load slider step": 0.5 },
-  "67a62ecd 100 components, browser CPU ms": { "ten slider steps, one per 300 ms": 0.5 },
+  "f671b285 food, browser CPU ms": { "edit to idle": 0.6 },
+  "f671b285 fediverse-server, browser CPU ms": { "edit to idle": 0.25, "edit to fixes": 0.1 },
 };
 
 /** Compares the editor with the baseline's. `measure` gets the URL of either, so it can use only what both show. */
@@ -41,6 +41,15 @@ export async function startMainThreadClock(page: Page): Promise<CpuClock> {
   return async () => {
     const { metrics } = await session.send("Performance.getMetrics");
     return 1000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN);
+  };
+}
+
+/** Covers every process of the browser. A process's time includes its workers, even terminated ones. */
+export async function startBrowserClock(browser: Browser): Promise<CpuClock> {
+  const system = await browser.newBrowserCDPSession();
+  return async () => {
+    const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+    return processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
   };
 }
 
