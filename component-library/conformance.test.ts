@@ -9,6 +9,7 @@ import { kindIcons, loadKindPage } from "#src/editor/shared/kind-assets.ts";
 import { conformanceRules, type KindFolder } from "#tests/support/components/conformance.ts";
 import { checkCost } from "#tests/support/components/cost-conformance.ts";
 import { invalidKind } from "#tests/support/components/invalid-kind.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { catalog, kindDirectory } from "./catalog.ts";
 
 const fileContents = import.meta.glob<string>("./*/*", { query: "?raw", import: "default", eager: true });
@@ -60,7 +61,7 @@ describe.each(folders)("%s", (name) => {
         expect(Number.isFinite(serving.latencyMs)).toBe(true);
         expect(serving.latencyMs).toBeGreaterThanOrEqual(serviceTimeMs(serving) * (1 - 1e-5));
       }),
-      { seed: 1, numRuns: 100 },
+      { seed: 1, numRuns: bySize({ small: 25, full: 100 }) },
     );
   });
 });

@@ -3,11 +3,14 @@ import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
-import { analyze, readDesign } from "./api.ts";
+import { reportOf } from "#tests/support/io/sample-designs.ts";
+import { solve } from "#tests/support/solved-state.ts";
+import { readDesign } from "./api.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -61,11 +64,7 @@ describe("docker compose config", () => {
   test("applies COMPOSE_PROFILES and COMPOSE_PROJECT_NAME in the library", () => {
     const { "compose.yaml": text = "", ...files } = readFixture("compose/profiles");
     const design = readDesign(text, { files, rate: 500 });
-    expect(
-      analyze(design)
-        .nodes.map(({ id }) => id)
-        .sort(),
-    ).toEqual(["aa", "api", "db", "users"]);
+    expect(design.nodes.map(({ id }) => id).sort()).toEqual(["aa", "api", "db", "users"]);
     expect(design.name).toBe("shop");
   });
 });
@@ -82,19 +81,16 @@ test("reads the tightest CPU limit, and lists the limits that have no setting", 
   ]);
 });
 
-const analyzeApi = (fields: string) =>
-  analyze(
-    readDesign(
-      project(`api: {image: python, ports: [80], depends_on: [db], ${fields}}`, "db: {image: postgres}")[
-        "compose.yaml"
-      ],
-      { rate: 100 },
-    ),
-  );
+function importApi(fields: string): Design {
+  const files = project(`api: {image: python, ports: [80], depends_on: [db], ${fields}}`, "db: {image: postgres}");
+  const read = readDesignValue(readDesign(files["compose.yaml"], { rate: 100 }), kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  return read.value;
+}
 
 test("doesn't report a global service as a single point of failure", () => {
   const isReported = (mode: string) =>
-    analyzeApi(`deploy: {mode: ${mode}}`).risks.some(({ title }) => title.startsWith("api outage"));
+    reportOf(importApi(`deploy: {mode: ${mode}}`)).risks.some(({ title }) => title.startsWith("api outage"));
   expect(["replicated", "global"].map(isReported)).toEqual([true, false]);
 });
 
@@ -135,7 +131,8 @@ describe("workers", () => {
     ["-w 2 --threads 16", 8, 2],
     ["-w 2 -k gevent", 8, 2],
   ])("gunicorn %s with a CPU limit of %d uses %d cores", (flags, cpus, cores) => {
-    const throughput = 100 * (analyzeApi(`cpus: ${cpus}, command: gunicorn shop.wsgi ${flags}`).maxLoad ?? 0);
+    const design = importApi(`cpus: ${cpus}, command: gunicorn shop.wsgi ${flags}`);
+    const throughput = 100 * (solve(design).report.maxLoad ?? 0);
     expect(throughput).toBeGreaterThan(45 * cores);
     expect(throughput).toBeLessThan(50.5 * cores);
   });

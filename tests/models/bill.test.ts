@@ -14,7 +14,7 @@ import { client, reportOf } from "./design-reports.ts";
 function analyze(design: Design, load = 1, effects: readonly ScenarioEffect[] = []): AnalysisReport {
   const analysis = analysisWithEffects(design, catalog, effects);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
-  return reportAt(analysis.value, load, { mayBePending: true });
+  return reportAt(analysis.value, load, { mayBePending: true, pathsOf: [] });
 }
 
 const billOf = (text: string, prices: Prices = {}) => analyze({ ...sketchFrom(text), prices }).cost;

@@ -16,6 +16,7 @@ import {
   sequence,
   work,
 } from "#tests/support/engine/build-model.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
 /** A fixed number of users calling a four-thread service with a database behind it. */
@@ -215,7 +216,7 @@ describe("a random closed network", () => {
           previousRate = rate;
         }
       }),
-      { numRuns: 60, seed: 20261122 },
+      { numRuns: bySize({ small: 15, full: 60 }), seed: 20261122 },
     );
   });
 });

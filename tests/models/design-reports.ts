@@ -1,12 +1,13 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { fullReportAt, withCheckedRisks } from "#src/core/analysis/full-report.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport, EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { once } from "#src/core/util/once.ts";
 
 export type NodeText = readonly [id: string, kind: string, settings?: object, parent?: string, reason?: string];
 /** The edge ID defaults to "source-target". */
@@ -93,13 +94,17 @@ export interface TestReport {
 }
 
 function testReportOf(analysis: PreparedAnalysis, load = 1): TestReport {
-  const report = fullReportAt(analysis, catalog, load);
+  const metrics = reportAt(analysis, load);
+  // Risks solve variants of the design, and don't change the rows that the lookups return.
+  const fullReport = once(() => withCheckedRisks(analysis, catalog, metrics));
   return {
-    report,
+    get report() {
+      return fullReport();
+    },
     analysis,
-    node: (id) => named(report.nodes, id),
-    edge: (id) => named(report.edges, id),
-    journey: (id = "j") => named(report.journeys, id),
+    node: (id) => named(metrics.nodes, id),
+    edge: (id) => named(metrics.edges, id),
+    journey: (id = "j") => named(metrics.journeys, id),
   };
 }
 

@@ -4,6 +4,7 @@ import { catalog } from "#library/catalog.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { client, type DesignText, designOf, reportOf } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 
@@ -161,6 +162,6 @@ it("never changes a configured capacity, latency, or distribution for a machine,
         expect([after.capacityPerSecond, after.residenceMs]).toEqual([before.capacityPerSecond, before.residenceMs]);
       },
     ),
-    { numRuns: 40 },
+    { numRuns: bySize({ small: 10, full: 40 }) },
   );
 });

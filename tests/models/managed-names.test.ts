@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { analysisOf } from "#src/api/results.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
+import { reportOf } from "#tests/support/io/sample-designs.ts";
 
 const machineRules = ["queue.broker-down", "database.primary-down", "load-balancer.down"];
 const machinePattern = /one machine|single machine|single point of failure|has no (replica|failover)|no second/i;
@@ -41,7 +41,7 @@ const managedNames = new Map(
 test.each([...managedNames.values()])("reports no risk that calls %s one machine", (name) => {
   const { design, node } = sketchWith(name);
   expect(catalog.get(node.kind)?.reliability(node.settings ?? {}).basis).toBe("service-level");
-  const risks = analysisOf(design).risks.filter((risk) => (risk.at ?? risk.nodes).includes(node.id));
+  const risks = reportOf(design).risks.filter((risk) => (risk.at ?? risk.nodes).includes(node.id));
   const wrong = risks.filter(({ rule, title }) => machineRules.includes(rule) || machinePattern.test(title));
   expect(JSON.stringify(risks)).not.toContain("Add a replica with automatic failover");
   expect(wrong.map(({ title }) => title)).toEqual([]);

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { analysisOf } from "#src/api/results.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { hostings } from "#src/core/component-api/deployment/hosting-table.ts";
@@ -11,9 +10,10 @@ import type { Prices } from "#src/core/design/prices.ts";
 import { formatCostLine, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
 
 function billOf(text: string, prices?: Prices) {
-  const { lines } = analysisOf({ ...sketchFrom(text), ...(prices && { prices }) }).cost;
+  const { lines } = solve({ ...sketchFrom(text), ...(prices && { prices }) }).report.cost;
   return lines.filter(({ of, monthlyCost }) => of === "node" && monthlyCost);
 }
 
@@ -121,7 +121,7 @@ describe("a model family", () => {
   const sketch = (model: string, facts = "") =>
     sketchFrom(`users 1/s -> ${model} (1000 input tokens, 100 output tokens${facts})`);
   const likelyOf = (model: string, facts = "") => likelyRanges(solvedStateOf(sketch(model, facts), {}));
-  const costOf = (model: string) => Number(analysisOf(sketch(model)).cost.monthlyTotal);
+  const costOf = (model: string) => Number(solve(sketch(model)).report.cost.monthlyTotal);
 
   it.each([
     ["claude haiku", "claude haiku 5.5", "claude haiku 4.5"],

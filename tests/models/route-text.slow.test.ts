@@ -6,7 +6,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
-import { edgeRatesOf, lowLoadReport } from "#tests/support/io/edge-rates.ts";
+import { idleReport } from "#tests/support/call-rates.ts";
+import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { routesOf } from "#tests/support/io/text-syntax.ts";
 import { withListedCallers, withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -15,9 +16,7 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 
 const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design));
 const latenciesOf = (design: Design) =>
-  lowLoadReport(design).journeys.map(({ latencyMs }) =>
-    Object.values(latencyMs).map((ms) => Number(ms).toPrecision(4)),
-  );
+  idleReport(design).journeys.map(({ latencyMs }) => Object.values(latencyMs).map((ms) => Number(ms).toPrecision(4)));
 
 const sketches = [...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")), ...generatedDesigns(10, 20)];
 

@@ -27,7 +27,8 @@ import {
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { applyVariations } from "#src/core/uncertainty/apply-variations.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
-import { reportOf, templateDesign } from "../support/io/sample-designs.ts";
+import { callRatesAt } from "#tests/support/call-rates.ts";
+import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 const food = await templateDesign("food-delivery");
@@ -64,7 +65,7 @@ test.each(["connection-pooler", "queue", "cache"])("an inserted %s gets both cal
   const added = run(food, addNode, { node: { id: "new", kind }, kinds });
   const design = run(added, insertInEdge, { id: "order-service-to-orders", node: "new", secondId: "next", kinds });
   expect(targets(design)).toEqual(["new", "payments", "new", "order-events"]);
-  expect(reportOf(design).edges.find((edge) => edge.id === "next")?.callsPerSecond).toBeCloseTo(2 * 289, -1);
+  expect(callRatesAt(design, 1).get("next")).toBeCloseTo(2 * 289, -1);
 });
 
 test("copies make the calls of their originals", () => {
@@ -176,7 +177,7 @@ test("a comparison describes each change of a route", () => {
 test.each([0, 1, 3])("varying a connection's 2 calls to %i scales its listed calls", (value) => {
   const input = { of: "edge", id, setting: "calls" } as const;
   const design = run(food, setEdgeSetting, { id, key: "calls", value: 2 });
-  const rateIn = (varied: Design): number => reportOf(varied).edges.find((edge) => edge.id === id)?.callsPerSecond ?? 0;
+  const rateIn = (varied: Design): number => callRatesAt(varied, 1).get(id) ?? 0;
   expect(rateIn(applyVariations(design, [{ input, value }], catalog)) / rateIn(design)).toBeCloseTo(value / 2, 1);
 });
 

@@ -5,6 +5,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { randomDesign } from "./random-designs.ts";
 
 const defaultOptions = { load: 1, seed: 1, durationMs: 60_000, warmUpMs: "found" } as const;
@@ -77,7 +78,7 @@ describe("simulation plan", () => {
           });
         }
       }),
-      { seed: 20261122, numRuns: 200 },
+      { seed: 20261122, numRuns: bySize({ small: 50, full: 200 }) },
     );
   });
 
@@ -132,7 +133,7 @@ describe("simulation plan", () => {
         const journeys = model.journeys.map(({ bursts: _, ...journey }) => journey);
         expect({ ...model, journeys }).toEqual(planFromFile(file, null).plan.model);
       }),
-      { seed: 20261122, numRuns: 100 },
+      { seed: 20261122, numRuns: bySize({ small: 25, full: 100 }) },
     );
   });
 });

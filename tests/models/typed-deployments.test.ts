@@ -8,8 +8,8 @@ import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { describeMemoryPressure } from "#src/core/metrics/text/resource-text.ts";
 import { swapChoices } from "#src/core/planning/swap/swap-choices.ts";
-import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { present } from "./design-reports.ts";
 
 function typed(text: string): Design {
@@ -19,8 +19,8 @@ function typed(text: string): Design {
 }
 
 const nodeOf = ({ nodes }: Design) => present([...nodes.values()][1]);
-const rowOf = (design: Design) => present(reportOf(design).nodes.find(({ id }) => id === nodeOf(design).id));
-const costOf = (design: Design) => Number(componentCost(reportOf(design), nodeOf(design).id));
+const rowOf = (design: Design) => present(solve(design).report.nodes.find(({ id }) => id === nodeOf(design).id));
+const costOf = (design: Design) => Number(componentCost(solve(design).report, nodeOf(design).id));
 const settingsOf = (design: Design) => catalog.get(nodeOf(design).kind)?.resolve(nodeOf(design).settings);
 
 test.each(["fastapi", "python fastapi", "aiohttp", "kotlin ktor", "spring webflux"])(
@@ -125,7 +125,7 @@ test.each([
   ["(retention: 0 days)", 365],
 ])("a bucket's %s overrides the design's", (facts, days) => {
   const design = sketch(`cams writes 10/s -> api -> s3 ${facts}: 1 MB uploads\napi -> postgres: 1 KB writes`);
-  const { stores } = reportOf({ ...design, requirements: { retentionDays: 30 } }).data.growth;
+  const { stores } = solve({ ...design, requirements: { retentionDays: 30 } }).report.data.growth;
   expect(stores.map(({ bytesAtHorizon }) => bytesAtHorizon)).toEqual([1e7 * 86_400 * days, 1e4 * 86_400 * 30]);
 });
 
@@ -133,7 +133,7 @@ test.each([{}, { planningYears: 2, growthPerYear: 0.5 }])(
   "twice the traffic doubles only new data: %j",
   (requirements) => {
     const costAt = (rate: number) =>
-      reportOf({ ...sketch(`cams writes ${rate}/s -> s3 (50 TB of data): 1 MB uploads`), requirements }).cost;
+      solve({ ...sketch(`cams writes ${rate}/s -> s3 (50 TB of data): 1 MB uploads`), requirements }).report.cost;
     expect(costAt(10).doubledMonthlyTotal).toBeCloseTo(Number(costAt(20).monthlyTotal), 4);
   },
 );
@@ -143,14 +143,14 @@ test.each([
   ["worker -> s3", 2],
 ])("stores an upload again only if a job writes it: %s", (job, writes) => {
   const design = sketch(`cams writes 10/s -> api -> s3: 1 MB uploads\napi -> queue -> ${job}`);
-  expect(reportOf(design).data.growth.stores[0]?.bytesPerDay).toBeCloseTo(writes * 1e7 * 86_400, -3);
+  expect(solve(design).report.data.growth.stores[0]?.bytesPerDay).toBeCloseTo(writes * 1e7 * 86_400, -3);
 });
 
 test.each(["alb", "nginx", "waf -> alb"])("%s forwards a response size", (proxies) => {
   const [first] = proxies.split(" ");
   const viewer = (size: string) => {
     const text = `users reads 300/s -> ${first}: 500 KB responses\n${proxies} -> viewer (2 x c6i.xlarge)${size}`;
-    return Number(reportOf(sketch(text)).nodes.at(-1)?.demandUtilization);
+    return Number(solve(sketch(text)).report.nodes.at(-1)?.demandUtilization);
   };
   expect(viewer("")).toBeCloseTo(viewer(": 500 KB responses"), 9);
   expect(viewer(": 1 KB responses")).toBeLessThan(viewer("") / 2);
@@ -163,7 +163,7 @@ test.each([
   ["gateway (passesTo: all) -> api, search service", "api", 0],
 ])("a size follows only the forwarded request: %j", (text, id, bytes) => {
   const design = sketch(`users reads 100/s -> gateway: 500 KB responses\n${text}`);
-  const edge = reportOf(design).edges.find((each) => design.edges.get(each.id)?.target === id);
+  const edge = solve(design).report.edges.find((each) => design.edges.get(each.id)?.target === id);
   expect(edge?.bytesPerSecond).toBeCloseTo(bytes, 0);
 });
 

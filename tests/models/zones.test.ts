@@ -11,6 +11,7 @@ import { runToEnd } from "#src/core/util/collections.ts";
 import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import {
   client,
@@ -120,7 +121,7 @@ describe("a zone count of 3", () => {
           expectClose(actual.fullestNext?.utilization, expected.fullestNext?.utilization, 1e-6);
         }
       }),
-      { seed: 49, numRuns: 16 },
+      { seed: 49, numRuns: bySize({ small: 4, full: 16 }) },
     );
   });
 

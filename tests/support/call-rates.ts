@@ -1,21 +1,38 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/core/compile/analyze.ts";
+import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
-const load = 1e-4;
+/** Low enough that no overload limits the traffic. */
+const idleLoad = 1e-4;
+
+function analysisOf(design: Design): PreparedAnalysis {
+  const analysis = prepareAnalysis(design, catalog);
+  if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
+  return analysis.value;
+}
 
 /** Analyzes a design at a load at which no overload limits the traffic. */
 export function idleReport(design: Design): AnalysisReport {
-  const analysis = prepareAnalysis(design, catalog);
-  if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
-  return reportAt(analysis.value, load, { mayBePending: true, pathsOf: [] });
+  return reportAt(analysisOf(design), idleLoad, { mayBePending: true, pathsOf: [] });
 }
 
-/** Returns the calls per second that peak load asks of each connection, by ID. */
+/** Returns each connection's `callsPerSecond` by ID, without the cost of the rest of the report. */
+export function callRatesAt(design: Design, load: number): ReadonlyMap<string, number> {
+  const analysis = analysisOf(design);
+  const { compiled } = analysis;
+  const { solution } = solutionAt(analysis, load);
+  return new Map(compiled.resolved.edges.map(({ edge, index }) => [edge.id, edgeCallRate(compiled, solution, index)]));
+}
+
+/** Returns the calls per second that peak load requires of each connection, by ID. */
+export function unroundedCallRates(design: Design): readonly (readonly [id: string, rate: number])[] {
+  return [...callRatesAt(design, idleLoad)].map(([id, rate]) => [id, rate / idleLoad]);
+}
+
+/** Returns the same rates to four digits. */
 export function callRates(design: Design): Readonly<Record<string, number>> {
-  return Object.fromEntries(
-    idleReport(design).edges.map(({ id, callsPerSecond }) => [id, roundToDigits(callsPerSecond / load, 4)]),
-  );
+  return Object.fromEntries(unroundedCallRates(design).map(([id, rate]) => [id, roundToDigits(rate, 4)]));
 }

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import {
   cardScales,
   detailLevelAt,
@@ -72,6 +73,7 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
         for (const line of lines.slice(0, -1)) expect(line).not.toMatch(/ .*…/);
         expect(name).toMatch(new RegExp(`^${shown.replace(/…$/, ".+").replaceAll("…", "[a-z]+")}$`));
       }),
+      { numRuns: bySize({ small: 25, full: 100 }) },
     );
   });
 
@@ -84,6 +86,7 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
         const headerHeight = options.isSketch ? 74 : cardScales[options.level].headerHeight - 1;
         expect(lines.length * lineHeight).toBeLessThanOrEqual(headerHeight);
       }),
+      { numRuns: bySize({ small: 25, full: 100 }) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { design, testKinds as kinds, testKindIds } from "#tests/support/design/sample-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "./change.ts";
 import { addAnnotation } from "./commands/annotation-commands.ts";
 import { renameDesign, setRequirements } from "./commands/design-commands.ts";
@@ -158,7 +159,7 @@ describe("changes", () => {
         expect(redone).toEqual(end);
         expect(printDesignFile(redone)).toBe(printDesignFile(end));
       }),
-      { numRuns: 300 },
+      { numRuns: bySize({ small: 75, full: 300 }) },
     );
   });
 
@@ -173,7 +174,7 @@ describe("changes", () => {
         expect(invertChange(invertChange(change))).toEqual(change);
         expect(isEmpty(change)).toBe(printDesignFile(left) === printDesignFile(right));
       }),
-      { numRuns: 200 },
+      { numRuns: bySize({ small: 50, full: 200 }) },
     );
   });
 
@@ -188,7 +189,7 @@ describe("changes", () => {
         expect([...read.value.edges.keys()]).toEqual([...end.edges.keys()]);
         expect(printDesignFile(read.value)).toBe(text);
       }),
-      { numRuns: 300 },
+      { numRuns: bySize({ small: 75, full: 300 }) },
     );
   });
 

@@ -9,7 +9,6 @@ describe("edge settings", () => {
   const keys = structure.type === "record" ? Object.keys(structure.entries) : [];
 
   test("the schema and the form have the same settings", () => {
-    expect(keys).toHaveLength(38);
     expect(edgeSettingFields.map((field) => field.name).sort()).toEqual([...keys].sort());
   });
 

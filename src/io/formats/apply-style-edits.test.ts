@@ -8,6 +8,7 @@ import { styleValues } from "#src/core/design/style/style.ts";
 import { styledDesigns, whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { writeCompose } from "./compose/write.ts";
 import { nearestColor } from "./drawing/nearest-color.ts";
 import { writeDrawio } from "./drawio/write.ts";
@@ -33,7 +34,7 @@ describe.each([
       fc.property(styledDesigns(design), (styled) => {
         expect(printDesignFile(open(write({ design: styled, report: null })))).toBe(printDesignFile(styled));
       }),
-      { seed: 1, numRuns: 20, examples: [[design]], endOnFailure: true },
+      { seed: 1, numRuns: bySize({ small: 5, full: 20 }), examples: [[design]], endOnFailure: true },
     );
   });
 

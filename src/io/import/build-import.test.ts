@@ -9,6 +9,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { applySizes } from "./apply-sizes.ts";
 import { buildImport } from "./build-import.ts";
 import { publicAccess } from "./evidence.ts";
@@ -295,7 +296,7 @@ test("any graph gives a design that reopens, and importing it again changes noth
         expect(printDesignFile(importGraph(graph, {}, design).design)).toBe(text);
       },
     ),
-    { seed: 31, numRuns: 150 },
+    { seed: 31, numRuns: bySize({ small: 37, full: 150 }) },
   );
 });
 

@@ -16,7 +16,7 @@ function answer(text: string, choices: ImportChoices = {}) {
   const { design, preview } = importGraph(opened.value.imported.source, { ratePerSecond: 500, ...choices });
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
-  const report = reportAt(prepared.value, 1, { isTrial: true });
+  const report = reportAt(prepared.value, 1, { isTrial: true, pathsOf: [] });
   expect(preview.coverage).toEqual(report.verdict.coverage);
   const rates = Object.fromEntries(
     report.nodes.map(({ id, arrivalsPerSecond }) => [id, Math.round(arrivalsPerSecond)]),

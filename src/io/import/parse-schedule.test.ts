@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { range } from "#tests/support/sample-size.ts";
+import { bySize, range } from "#tests/support/sample-size.ts";
 import { openFiles } from "../open-file.ts";
 import { writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import { parseSchedule } from "./parse-schedule.ts";
@@ -34,7 +34,7 @@ test("matches a count over the calendar's 28-year cycle", () => {
       const runs = days.length * range(60).filter(minute.has).length * range(24).filter(hour.has).length;
       expect(28 * runsPerYear(fields.map(({ text }) => text).join(" "))).toBeCloseTo(runs, 5);
     }),
-    { seed: 54, numRuns: 100 },
+    { seed: 54, numRuns: bySize({ small: 25, full: 100 }) },
   );
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { once } from "#src/core/util/once.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
@@ -17,13 +18,14 @@ test("the HTML report is one file under 300 kB with no scripts or external resou
   expect(opened.ok && printDesignFile(opened.value)).toBe(printDesignFile(design));
 });
 
+const fullPageOf = (name: string): Promise<string> =>
+  writeHtml(buildReport(contextOf(hostileDesign(name)), { isFull: true }));
+const plainPage = once(() => fullPageOf("API"));
+
 test.each(hostileNames)("the name %j doesn't inject HTML", async (name) => {
-  const [hostile, plain] = await Promise.all(
-    [name, "API"].map(async (designName) =>
-      writeHtml(buildReport(contextOf(hostileDesign(designName)), { isFull: true })),
-    ),
-  );
-  const tagsOf = (page = "") =>
+  const hostile = await fullPageOf(name);
+  const plain = await plainPage();
+  const tagsOf = (page: string) =>
     new Set(
       page
         .replace(/<metadata>.*?<\/metadata>/gs, "")

@@ -64,7 +64,9 @@ describe("renderSvg", () => {
     const design = await templateDesign("three-tier-vpc");
     const report = reportOf(design);
     const options = { ...plain, withSource: true };
-    expect(renderSvg(design, catalog, report, options)).toBe(renderSvg(design, catalog, reportOf(design), options));
+    // A copy bypasses the cache of reports.
+    const again = reportOf({ ...design });
+    expect(renderSvg(design, catalog, report, options)).toBe(renderSvg(design, catalog, again, options));
   });
 
   test("shows names and sizes, and a healthy component's numbers only on request", async () => {

@@ -1,17 +1,13 @@
 import { expect, test } from "vitest";
-import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
-import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { templates } from "./templates.ts";
 
 test("the stored max throughput of each template matches the analysis", { timeout: 300_000 }, async () => {
   const lines: string[] = [];
   for (const { id } of templates) {
-    const analysis = prepareAnalysis(await templateDesign(id), catalog);
-    if (!analysis.ok) throw new Error(`Can't analyze ${id}: ${JSON.stringify(analysis.problem)}`);
-    const report = reportAt(analysis.value, 1, { pathsOf: [], isBrief: true });
+    const report = reportOf(await templateDesign(id));
     const rate = maxThroughputOf(report);
     // A template that misses an SLO at any load has no max throughput to show.
     if (rate !== null && rate > 0)

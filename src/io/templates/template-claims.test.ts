@@ -6,10 +6,11 @@ import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 
 async function analyzeTemplate(id: string, scenarioId?: string) {
   const design = await templateDesign(id);
-  const scenario = design.scenarios.get(scenarioId ?? "");
+  if (scenarioId === undefined) return reportOf(design);
+  const scenario = design.scenarios.get(scenarioId);
   const applied = scenario && applyScenario(design, scenario, catalog);
-  if (scenarioId !== undefined && applied?.ok !== true) throw new Error(`No scenario ${scenarioId}`);
-  const prepared = prepareAnalysis(design, catalog, applied?.ok ? applied.value : undefined);
+  if (applied?.ok !== true) throw new Error(`No scenario ${scenarioId}`);
+  const prepared = prepareAnalysis(design, catalog, applied.value);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   return reportAt(prepared.value, 1);
 }

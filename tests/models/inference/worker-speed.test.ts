@@ -3,7 +3,7 @@ import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { indexById } from "#src/core/util/collections.ts";
-import { lowLoadReport } from "#tests/support/io/edge-rates.ts";
+import { idleReport } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 // Throughput is the lower of vCPUs / CPU time and concurrency / job time (Little's law). 5% covers network time.
@@ -24,7 +24,7 @@ test.each([
   ["kafka -> transcoder x1 (4 vCPU) -> redis", 4 / 0.04],
 ])("guesses the throughput of the worker in %s", (text, perSecond) => {
   const design = sketchFrom(`users writes 1/s -> ${text}`);
-  const worker = lowLoadReport(design).nodes.find(({ id }) => design.nodes.get(id)?.kind === "worker");
+  const worker = idleReport(design).nodes.find(({ id }) => design.nodes.get(id)?.kind === "worker");
   expect(Number(worker?.capacityPerSecond) / perSecond).toBeCloseTo(1, 1);
 });
 
@@ -39,13 +39,13 @@ test("keeps the speed if the type is confirmed, and the defaults if it was alway
 });
 
 test("a service's workers are busy for the latency that the user set", () => {
-  const { nodes } = lowLoadReport(sketchFrom("users 2/s -> api -> renderer (4 workers) x2 3 s"));
+  const { nodes } = idleReport(sketchFrom("users 2/s -> api -> renderer (4 workers) x2 3 s"));
   expect(indexById(nodes).get("renderer")?.capacityPerSecond).toBeCloseTo((2 * 4) / 3, 2);
 });
 
 test("a blocking framework doesn't lower the capacity that the user set", () => {
   const design = sketchFrom("users 2/s -> rails app x6 50 rps each -> partner (external) 300 ms");
-  const report = lowLoadReport(design);
+  const report = idleReport(design);
   expect(indexById(report.nodes).get("rails-app")?.capacityPerSecond).toBeCloseTo(300);
   expect(listGuesses(design, report)).toContainEqual(expect.objectContaining({ label: "non-blocking I/O" }));
 });

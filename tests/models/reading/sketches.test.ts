@@ -10,7 +10,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";
 import { editText } from "#src/io/live-text/live-text.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
-import { idleReport } from "#tests/support/call-rates.ts";
+import { callRates, idleReport } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import * as generate from "./generate-sketches.ts";
 import { formatCall, formatClient, linesOf, ratesOf, sketches, sketchesWithMix, without } from "./generate-sketches.ts";
@@ -284,8 +284,8 @@ describe("requests are conserved:", () => {
       routed,
       ({ lines }) => {
         const design = sketchFrom(lines.join("\n"));
-        const used = idleReport(design).edges.filter(({ callsPerSecond }) => callsPerSecond > 0);
-        const reached = new Set(used.map(({ id }) => design.edges.get(id)?.target));
+        const used = Object.entries(callRates(design)).filter(([, rate]) => rate > 0);
+        const reached = new Set(used.map(([id]) => design.edges.get(id)?.target));
         const stranded = [...design.edges.values()].map(({ target }) => target).filter((id) => !reached.has(id));
         expect(stranded, lines.join("\n")).toEqual([]);
       },

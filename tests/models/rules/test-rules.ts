@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { assessFix } from "#src/core/advice/assess-fix.ts";
-import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { type DesignText, designOf, reportAfter, reportOf } from "../design-reports.ts";
 
@@ -36,7 +36,8 @@ export function testRules(kind: string, cases: Readonly<Record<string, RuleCase>
 
 /** Asserts that a rule fires once with the expected evidence on `fires`, and not at all on `silent`. */
 export function expectRuleCase(rule: string, { fires, evidence, silent, afterFix }: RuleCase): void {
-  const [finding, ...more] = findingsOf(rule, fires);
+  const before = reportOf(fires).report;
+  const [finding, ...more] = findingsOf(rule, before);
   if (finding === undefined) throw new Error(`${rule} does not fire`);
   expect(more, "exactly one risk").toEqual([]);
   expect(Object.values(evidence).some((value) => typeof value === "number")).toBe(true);
@@ -49,9 +50,9 @@ export function expectRuleCase(rule: string, { fires, evidence, silent, afterFix
     } else expect(actual, name).toBe(value);
   }
   checkRiskText(finding);
-  expect(findingsOf(rule, silent), "silent").toEqual([]);
+  expect(findingsOf(rule, reportOf(silent).report), "silent").toEqual([]);
   if (finding.fix !== null) {
-    const change = { before: reportOf(fires).report, after: reportAfter(fires, finding.fix.edit) };
+    const change = { before, after: reportAfter(fires, finding.fix.edit) };
     const fixed = change.after.risks.filter((risk) => risk.rule === rule);
     const titles = fixed.map(({ title }) => title);
     expect(titles, `after "${finding.fix.title}"`).toEqual(afterFix === undefined ? [] : [afterFix]);
@@ -59,8 +60,8 @@ export function expectRuleCase(rule: string, { fires, evidence, silent, afterFix
   }
 }
 
-function findingsOf(rule: string, design: DesignText): readonly Risk[] {
-  return reportOf(design).report.risks.filter((risk) => risk.rule === rule);
+function findingsOf(rule: string, report: AnalysisReport): readonly Risk[] {
+  return report.risks.filter((risk) => risk.rule === rule);
 }
 
 /** Asserts that every text field is filled in and contains no unformatted or invalid values. */

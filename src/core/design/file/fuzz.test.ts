@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { design, testKinds } from "#tests/support/design/sample-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import type { Design } from "../document.ts";
 import { printDesignFile } from "./print-design-file.ts";
 import { readDesignFile, readDesignValue } from "./read-design-file.ts";
@@ -31,14 +32,15 @@ function expectValidResult(source: string): boolean {
 
 describe("the reader never throws", () => {
   test("on a valid file with a random span replaced", () => {
+    const numRuns = bySize({ small: 250, full: 1000 });
     let rejectedCount = 0;
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 6 }), (at, length, replacement) => {
         if (!expectValidResult(text.slice(0, at) + replacement + text.slice(at + length))) rejectedCount += 1;
       }),
-      { numRuns: 1000 },
+      { numRuns },
     );
-    expect(rejectedCount).toBeGreaterThan(500);
+    expect(rejectedCount).toBeGreaterThan(numRuns / 2);
   });
 
   test("on arbitrary JSON as the file, a field, or a record", () => {
@@ -49,7 +51,7 @@ describe("the reader never throws", () => {
         expectValidResult(JSON.stringify({ format: "plimsoll", version: 1, [table]: value }));
         expectValidResult(JSON.stringify({ format: "plimsoll", version: 1, [table]: [value] }));
       }),
-      { numRuns: 500 },
+      { numRuns: bySize({ small: 125, full: 500 }) },
     );
   });
 
@@ -63,7 +65,7 @@ describe("the reader never throws", () => {
           ).toBe("boolean");
         },
       ),
-      { numRuns: 500 },
+      { numRuns: bySize({ small: 125, full: 500 }) },
     );
   });
 });
@@ -84,7 +86,7 @@ describe("strings and numbers round-trip exactly", () => {
         };
         expect(readDesignFile(printDesignFile(before), testKinds)).toEqual({ ok: true, value: before });
       }),
-      { numRuns: 300 },
+      { numRuns: bySize({ small: 75, full: 300 }) },
     );
   });
 

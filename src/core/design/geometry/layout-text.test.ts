@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { bySize } from "#tests/support/sample-size.ts";
 import type { Annotation } from "../document.ts";
 import { limits } from "../limits.ts";
 import { annotationSize, defaultAnnotationSize } from "./annotation-text.ts";
@@ -80,7 +81,7 @@ test("lays out repetitive markup of the maximum length within the test's time li
     }),
     {
       seed: 7,
-      numRuns: 15,
+      numRuns: bySize({ small: 4, full: 15 }),
       examples: [
         ["1. ", "\\"],
         ["", "- "],

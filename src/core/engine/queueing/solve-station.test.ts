@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { bySize } from "#tests/support/sample-size.ts";
 import { quantiles } from "../latency/quantile.ts";
 import { type StationLoad, type StationSolution, solveStation } from "./solve-station.ts";
 
@@ -72,7 +73,7 @@ describe("solveStation returns finite, consistent metrics", () => {
   test("for any valid load", () => {
     fc.assert(
       fc.property(anyLoad, (load) => expectConsistent(load, solveStation(load))),
-      { numRuns: 400 },
+      { numRuns: bySize({ small: 100, full: 400 }) },
     );
   });
 
@@ -87,7 +88,7 @@ describe("solveStation returns finite, consistent metrics", () => {
         const station = atUtilization(load, utilization);
         expectConsistent(station, solveStation(station));
       }),
-      { numRuns: 400 },
+      { numRuns: bySize({ small: 100, full: 400 }) },
     );
   });
 
@@ -107,7 +108,7 @@ describe("solveStation returns finite, consistent metrics", () => {
           expectConsistent(station, solveStation(station));
         },
       ),
-      { numRuns: 400 },
+      { numRuns: bySize({ small: 100, full: 400 }) },
     );
   });
 });
@@ -128,7 +129,7 @@ test("utilization, rejection rate, and mean queueing delay never decrease with l
       const service = load.serviceTimeMs === 0 ? 1 : load.serviceTimeMs;
       expect(low.meanWaitMs ?? 0).toBeLessThanOrEqual((high.meanWaitMs ?? 0) * slack + 1e-9 * service);
     }),
-    { numRuns: 400 },
+    { numRuns: bySize({ small: 100, full: 400 }) },
   );
 });
 
@@ -146,7 +147,7 @@ test("adding a server or a queue never increases the queueing delay of a stable,
         (original.meanWaitMs ?? 0) * (1 + 1e-6) + 1e-5 * before.serviceTimeMs,
       );
     }),
-    { numRuns: 400 },
+    { numRuns: bySize({ small: 100, full: 400 }) },
   );
 });
 
@@ -163,7 +164,7 @@ test("sojourn and wait percentiles are finite and ascending", () => {
         }
       }
     }),
-    { numRuns: 400 },
+    { numRuns: bySize({ small: 100, full: 400 }) },
   );
 });
 

@@ -10,6 +10,7 @@ import {
   sequence,
   work,
 } from "#tests/support/engine/build-model.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { solveTraffic } from "../flow/traffic-equations.ts";
 import { quantiles } from "../latency/quantile.ts";
 import type { AnalysisModel, CallSite, Program } from "../model/analysis-model.ts";
@@ -108,7 +109,7 @@ function solveAt(model: AnalysisModel, load: number): Solution {
   return solveModel(result.value, load);
 }
 
-const cases = { numRuns: 60, seed: 20_240_601 };
+const cases = { numRuns: bySize({ small: 15, full: 60 }), seed: 20_240_601 };
 
 describe("random models", () => {
   const models = fc
@@ -206,7 +207,7 @@ describe("random models", () => {
           }
         }
       }),
-      { ...cases, numRuns: 40 },
+      { ...cases, numRuns: bySize({ small: 10, full: 40 }) },
     );
   });
 
@@ -223,7 +224,7 @@ describe("random models", () => {
         };
         expect(serializeMetrics()).toBe(serializeMetrics());
       }),
-      { ...cases, numRuns: 15 },
+      { ...cases, numRuns: bySize({ small: 4, full: 15 }) },
     );
   });
 
@@ -254,7 +255,7 @@ describe("random models", () => {
         expect(solveModel(result.value, first * 0.9999).stations.some(({ saturated }) => saturated)).toBe(false);
         expect(solveModel(result.value, first * 1.0001).stations.some(({ saturated }) => saturated)).toBe(true);
       }),
-      { ...cases, numRuns: 60 },
+      { ...cases, numRuns: bySize({ small: 15, full: 60 }) },
     );
   });
 });

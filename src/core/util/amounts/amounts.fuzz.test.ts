@@ -13,7 +13,7 @@ import {
 } from "../format.ts";
 import { type AmountField, formatFieldAmount, parseAmount } from "./parse-amount.ts";
 
-const seeded = { seed: 20_261_222, numRuns: 500 };
+const seeded = { seed: 20_261_222, numRuns: bySize({ small: 125, full: 500 }) };
 const amount = fc.double({ min: 1e-3, max: 1e14, noNaN: true });
 
 /** Each row has a formatter, the field that parses its output, and the factor that converts to the field's unit. */
@@ -78,6 +78,7 @@ test("never throws or returns a value outside the field's constraints", () => {
     max: fc.constantFrom(undefined, 100, 1e6),
     integer: fc.boolean(),
   });
+  const numRuns = bySize({ small: 1250, full: 5000 });
   let values = 0;
   fc.assert(
     fc.property(text, field, (input, constraints) => {
@@ -91,7 +92,7 @@ test("never throws or returns a value outside the field's constraints", () => {
         expect(Number.isFinite(value) && (!constraints.integer || Number.isInteger(value))).toBe(true);
       }
     }),
-    { ...seeded, numRuns: 5000 },
+    { ...seeded, numRuns },
   );
-  expect(values).toBeGreaterThan(100);
+  expect(values).toBeGreaterThan(numRuns / 50);
 });

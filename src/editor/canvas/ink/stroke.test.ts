@@ -28,7 +28,7 @@ test("a simplified stroke stays within the tolerance of every input point", () =
         for (const point of points) expect(distance(point, line)).toBeLessThanOrEqual(tolerance + 1e-9);
       },
     ),
-    { seed: 7, numRuns: 300 },
+    { seed: 7, numRuns: bySize({ small: 75, full: 300 }) },
   );
 });
 

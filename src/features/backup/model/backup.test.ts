@@ -9,6 +9,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { StoredDesign } from "#src/core/design/file/stored-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWithImages, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { maxBackupBytes } from "./backup-format.ts";
 import { isBackup, listBackupInterviews, openBackup } from "./read-backup.ts";
 import { createBackupWriter } from "./write-backup.ts";
@@ -84,7 +85,7 @@ describe("a backup archive", () => {
         const restored = readAll(backupOf(all)).map(({ read }) => read);
         expect(restored).toEqual(all.map((row) => ({ ok: true, value: { ...row, nodeCount: 0, edgeCount: 0 } })));
       }),
-      { seed: 7, numRuns: 60 },
+      { seed: 7, numRuns: bySize({ small: 15, full: 60 }) },
     );
   });
 
@@ -191,7 +192,7 @@ describe("a backup archive", () => {
         const opened = openBackup(bytes, testKinds);
         if (opened.ok) for (const entry of opened.value) entry.read();
       }),
-      { seed: 11, numRuns: 400 },
+      { seed: 11, numRuns: bySize({ small: 100, full: 400 }) },
     );
   });
 });

@@ -19,6 +19,7 @@ import { convergedState, createEditingHarness } from "#tests/support/collaborati
 import { testRoom } from "#tests/support/collaboration/transport.ts";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, followSession, node, openSession } from "#tests/support/editor/session.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { type PendingProposals, startGuest } from "./guest.ts";
 import { type GuestRecord, startHost } from "./host.ts";
 import { presenceIntervalMs, startPresence } from "./presence.ts";
@@ -54,7 +55,7 @@ test("three concurrent editors converge despite disconnects, lose no edits, and 
       totals.refusals += editors.counts.refusals;
       await editors.close();
     }),
-    { numRuns: 10 },
+    { numRuns: bySize({ small: 4, full: 10 }) },
   );
   expect(totals.undos).toBeGreaterThan(50);
   expect(totals.refusals).toBeGreaterThan(0);

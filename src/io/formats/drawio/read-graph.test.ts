@@ -13,6 +13,7 @@ import {
 } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { readGraph } from "./read-graph.ts";
 import { writeDrawio } from "./write.ts";
 
@@ -174,7 +175,7 @@ describe("bad input", () => {
         ];
         expect(new Set([...keys, ...used]).size).toBe(keys.length);
       }),
-      { seed: 1, numRuns: 500 },
+      { seed: 1, numRuns: bySize({ small: 125, full: 500 }) },
     );
   });
 });

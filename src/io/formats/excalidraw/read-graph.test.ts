@@ -5,6 +5,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { pngWithChunk, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { readGraph } from "./read-graph.ts";
 import { writeExcalidraw } from "./write.ts";
 
@@ -167,7 +168,7 @@ test("connects only its own components for any elements", () => {
         keys.length,
       );
     }),
-    { seed: 1, numRuns: 300 },
+    { seed: 1, numRuns: bySize({ small: 75, full: 300 }) },
   );
 });
 

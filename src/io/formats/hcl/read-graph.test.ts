@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { inferFlow } from "#src/io/import/flow/infer-flow.ts";
 import { openFiles } from "#src/io/open-file.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { detect } from "./detect.ts";
 import { Evaluator } from "./evaluator.ts";
 import { parseHcl } from "./parse-hcl.ts";
@@ -291,7 +292,7 @@ test("evaluates any JSON value to itself", () => {
       const text = JSON.stringify(json, null, 1);
       expect(toJson(evaluate(text.replace(/([$%])\{/g, "$1$1{")))).toEqual(JSON.parse(text));
     }),
-    { seed: 53, numRuns: 100 },
+    { seed: 53, numRuns: bySize({ small: 25, full: 100 }) },
   );
 });
 
@@ -302,7 +303,7 @@ test("returns a graph or a located error for damaged source", () => {
       const result = readText(text.slice(0, at) + added + text.slice(at + cut));
       expect(result.ok ? result.value.components.length : result.problem.at?.line).toBeGreaterThan(0);
     }),
-    { seed: 53, numRuns: 150 },
+    { seed: 53, numRuns: bySize({ small: 37, full: 150 }) },
   );
 });
 

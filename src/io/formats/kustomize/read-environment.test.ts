@@ -6,6 +6,7 @@ import { ReadError } from "#src/io/import/read-error.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import * as manifests from "#tests/support/io/manifests.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { readEnvironment } from "./read-environment.ts";
 
@@ -176,7 +177,7 @@ test("a damaged overlay gives manifests or an error in one of its files", () => 
         expect(error.message).not.toContain("hunter2");
       }
     }),
-    { numRuns: 25, seed: 1 },
+    { numRuns: bySize({ small: 6, full: 25 }), seed: 1 },
   );
 });
 

@@ -4,6 +4,7 @@ import { buildImport } from "#src/io/import/build-import.ts";
 import { inferFlow } from "#src/io/import/flow/infer-flow.ts";
 import { damagedJson } from "#tests/support/io/damaged-json.ts";
 import { state, type Values } from "#tests/support/io/terraform-state.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { detect } from "./detect.ts";
 import { readGraph } from "./read-graph.ts";
 
@@ -385,16 +386,15 @@ describe("secrets and bad input", () => {
   });
 
   it("gives a valid design or an error for any damage", () => {
-    fc.assert(
-      fc.property(fc.oneof(damagedJson(threeTiers), damagedJson(plan)), (text) => {
-        const result = read(text);
-        const files = [{ path: "main.json", text }] as const;
-        if (result.ok)
-          expect(buildImport({ graph: result.value, files, formats: [] }, { ratePerSecond: 5 })).toMatchObject({
-            ok: true,
-          });
-        else expect(result.problem.at?.line).toBe(1);
-      }),
-    );
+    const property = fc.property(fc.oneof(damagedJson(threeTiers), damagedJson(plan)), (text) => {
+      const result = read(text);
+      const files = [{ path: "main.json", text }] as const;
+      if (result.ok)
+        expect(buildImport({ graph: result.value, files, formats: [] }, { ratePerSecond: 5 })).toMatchObject({
+          ok: true,
+        });
+      else expect(result.problem.at?.line).toBe(1);
+    });
+    fc.assert(property, { numRuns: bySize({ small: 25, full: 100 }) });
   });
 });

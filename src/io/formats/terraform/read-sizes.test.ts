@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { readOrThrow } from "#tests/support/io/drawing-fixtures.ts";
 import { importGraph, listEdges } from "#tests/support/io/import-graph.ts";
-import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { state, type Values } from "#tests/support/io/terraform-state.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { readGraph } from "./read-graph.ts";
 
 type Resources = Readonly<Record<string, Values>>;
@@ -83,7 +83,7 @@ it.each<[Resources, number]>([
   [{ "aws_lambda_function.it": { reserved_concurrent_executions: 5 } }, 50],
   [{ "aws_lambda_function.api": {}, "aws_apigatewayv2_api.it": {}, "aws_apigatewayv2_integration.i": { api_id: id("it"), integration_uri: id("api") }, "aws_apigatewayv2_stage.s": { api_id: id("it"), default_route_settings: [{ throttling_rate_limit: 50 }] } }, 50],
 ])("quota %# limits the throughput", (resources, most) => {
-  expect(500 * Number(reportOf(importState(resources).design).maxLoad)).toBeCloseTo(most, 0);
+  expect(500 * Number(solve(importState(resources).design).report.maxLoad)).toBeCloseTo(most, 0);
 });
 
 // biome-ignore format: a table
@@ -201,7 +201,7 @@ it.each<[Resources, number, number | "usage"]>([
   [{ "azurerm_servicebus_namespace.n": { sku: "Standard" }, "azurerm_servicebus_topic.it": inNamespace }, 100_000, "usage"],
 ])("takes the capacity and the price from the same Azure tier in %j", (resources, capacity, cost) => {
   const { design, settings } = importState({ ...caller, ...resources });
-  const units = reportOf(design).cost.lines.find((line) => line.id === "it" && line.paidFor === "capacity");
+  const units = solve(design).report.cost.lines.find((line) => line.id === "it" && line.paidFor === "capacity");
   expect(Number(settings?.["capacityPerSecond"]) * Number(settings?.["instances"])).toBe(capacity);
   expect(units ? Math.round(Number(units.monthlyCost)) : "usage").toBe(cost);
 });

@@ -5,6 +5,7 @@ import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { damagedJson } from "#tests/support/io/damaged-json.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { type TestSpan, toJaeger, toOtlp } from "#tests/support/io/test-spans.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { formatLabels } from "#tests/support/sequences.ts";
 import { detect } from "./detect.ts";
 import { readGraph } from "./read-graph.ts";
@@ -366,6 +367,7 @@ describe("damaged traces", () => {
           });
         else expect(result.problem.at?.line).toBe(1);
       }),
+      { numRuns: bySize({ small: 25, full: 100 }) },
     );
   });
 });

@@ -4,6 +4,7 @@ import type { GraphResult } from "#src/io/import/graph-reader.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { read, resource, workload } from "#tests/support/io/manifests.ts";
 import { readDeployment, tryRead } from "#tests/support/io/read-deployment.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { readGraph as readCompose } from "../compose/read-graph.ts";
 import { readGraph as readKubernetes } from "../kubernetes/read-graph.ts";
 
@@ -60,7 +61,7 @@ test("any sequence of YAML tokens gives a consistent graph or an error with a li
       for (const reader of [readCompose, readKubernetes])
         expectValid(tryRead(reader, `services:\n  a: ${body.join(" ")}`));
     }),
-    { numRuns: 500 },
+    { numRuns: bySize({ small: 125, full: 500 }) },
   );
 });
 
@@ -114,7 +115,7 @@ test("any route or scaling values give a design that keeps secrets out", () => {
       );
       expect(JSON.stringify([graph, importGraph(graph).preview])).not.toContain("hunter2");
     }),
-    { numRuns: 25 },
+    { numRuns: bySize({ small: 6, full: 25 }) },
   );
 });
 

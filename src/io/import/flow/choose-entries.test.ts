@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { openFiles } from "../../open-file.ts";
@@ -14,7 +14,7 @@ function analyze(path: string, text = fixture(path)) {
   const { design, preview } = importGraph(opened.value.imported.source, { ratePerSecond: 200 });
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
-  const { nodes } = reportAt(prepared.value, 1, { isTrial: true });
+  const nodes = loadsAt(prepared.value, 1).parts;
   const rates = Object.fromEntries(nodes.map(({ id, arrivalsPerSecond }) => [id, Math.round(arrivalsPerSecond)]));
   const entries = [...design.edges.values()].flatMap((edge) =>
     edge.source === "users" && !edge.drawnOnly ? edge.target : [],

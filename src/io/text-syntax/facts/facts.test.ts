@@ -7,6 +7,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { parseTextSyntax } from "../parse-text-syntax.ts";
 import { planText } from "../plan-text.ts";
 import { writeTextSyntax } from "../write-text-syntax.ts";
@@ -134,7 +135,7 @@ describe("facts about a component", () => {
       ])
         expect(lastNode(`mysql ${text}`)).toEqual(expected);
     });
-    fc.assert(property, { seed: 49, numRuns: 25 });
+    fc.assert(property, { seed: 49, numRuns: bySize({ small: 6, full: 25 }) });
   });
 });
 
@@ -204,7 +205,7 @@ test("exports and reads back any valid settings of any type", () => {
     const text = writeTextSyntax({ ...emptyDesign(), nodes: new Map([["a", node]]) });
     expect(lastNode(text), text).toEqual({ ...node, warnings: [] });
   });
-  fc.assert(property, { seed: 49, numRuns: 100 });
+  fc.assert(property, { seed: 49, numRuns: bySize({ small: 25, full: 100 }) });
 });
 
 test("ignores an unknown value after an existing component's name, unless the name is quoted or forced new", () => {

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { breakerOf } from "#tests/support/engine/simulation-mechanisms.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { circuitBreakerCycle } from "../../rate-limiting/circuit-breaker.ts";
 import { meanInterval } from "../confidence-interval.ts";
 import * as breakerState from "./breaker-states.ts";
@@ -90,7 +91,7 @@ describe("circuit breaker", () => {
           }
         },
       ),
-      { seed: 9, numRuns: 300 },
+      { seed: 9, numRuns: bySize({ small: 75, full: 300 }) },
     );
   });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "#src/core/util/random.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { EventQueue } from "./event-queue.ts";
 
 interface Expected {
@@ -31,7 +32,7 @@ describe("EventQueue", () => {
   });
 
   it("matches a plain list under random schedule, dequeue, and cancel operations with many ties", () => {
-    for (const seed of [1, 2, 3]) {
+    for (const seed of bySize({ small: [1], full: [1, 2, 3] })) {
       const random = seededRandom(seed);
       const queue = new EventQueue(1);
       const list: Expected[] = [];

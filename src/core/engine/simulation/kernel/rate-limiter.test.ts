@@ -9,6 +9,7 @@ import {
 } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { rateLimiterOf } from "#tests/support/engine/simulation-mechanisms.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import type { Limiter, LimiterPolicy } from "../../model/analysis-model.ts";
 import { meanInterval } from "../confidence-interval.ts";
 
@@ -142,7 +143,7 @@ describe("window-based rate limiters", () => {
             );
         },
       ),
-      { seed: 5, numRuns: 200 },
+      { seed: 5, numRuns: bySize({ small: 50, full: 200 }) },
     );
   });
 });

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import type { Scalability, TimeDistribution } from "../../model/analysis-model.ts";
 import { relativeCapacity } from "../../queueing/universal-scalability.ts";
 import { meanInterval } from "../confidence-interval.ts";
@@ -217,7 +218,7 @@ describe("SharedServers", () => {
         run(1e6);
         expect(servers.jobCount).toBe(0);
       }),
-      { seed: 3, numRuns: 200 },
+      { seed: 3, numRuns: bySize({ small: 50, full: 200 }) },
     );
   });
 });

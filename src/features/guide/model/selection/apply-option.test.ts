@@ -5,6 +5,7 @@ import { addJourney } from "#src/core/design/commands/journey-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import { allSelections } from "#tests/support/guide/all-selections.ts";
 import {
   addOptionNodes,
@@ -54,8 +55,9 @@ describe.each(everyOption)("%s", (_, selection, option) => {
   const blueprint = getOptionBlueprint(selection, option);
 
   test("is added downstream of a caller with valid settings, and receives its requests", () => {
-    for (const answers of [{}, ...answerSets(selection)]) {
-      const fragment = buildOptionFragment(option, blueprint, answers);
+    const fragments = [{}, ...answerSets(selection)].map((answers) => buildOptionFragment(option, blueprint, answers));
+    // Most answers don't affect this option, and so give the same fragment.
+    for (const fragment of keyBy(fragments, (each) => JSON.stringify(each)).values()) {
       for (const { kind, settings } of fragment.nodes) expect(catalog.get(kind)?.check(settings ?? {})).toEqual([]);
       const design = expectOk(addOptionNodes(start, { fragment, source: "app" }));
       const analysis = prepareAnalysis(design, catalog);

@@ -5,6 +5,7 @@ import { indexById } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { buildTimelineEntries, effectsAt } from "../report/timeline-entries.ts";
 import { maxInterviewEvents } from "../round/event-schema.ts";
 import { roundOf } from "../round/interview-round.ts";
@@ -53,7 +54,7 @@ test("mergeEventLogs ignores the order of events and duplicates", () => {
     fc.property(fc.shuffledSubarray([...complete.events], { minLength: complete.events.length }), (shuffled) => {
       expect(mergeEventLogs(shuffled, shuffled.toReversed())).toEqual(complete.events);
     }),
-    { numRuns: 10, seed: 5 },
+    { numRuns: bySize({ small: 4, full: 10 }), seed: 5 },
   );
   expect(canMergeRecordings(complete, removePrivateEvents(complete))).toBe(true);
   expect(canMergeRecordings(complete, appendSteps(empty, { type: "end" }))).toBe(false);
@@ -114,7 +115,7 @@ test("a recording with any one value replaced is either rejected or can be repla
       const read = readRecording(text.slice(0, index) + value + text.slice(index + old.length));
       expect(read.ok ? buildTimelineEntries(read.value).length : read.problem.length).toBeGreaterThan(0);
     }),
-    { numRuns: 40, seed: 5 },
+    { numRuns: bySize({ small: 10, full: 40 }), seed: 5 },
   );
 });
 

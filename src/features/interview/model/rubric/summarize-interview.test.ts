@@ -13,6 +13,8 @@ import {
 } from "#tests/support/interview/answer-interview.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { expectMeanWithin } from "#tests/support/sampling-error.ts";
 import { deepDiveQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import { analyzeRecording, type RecordingAnalysis } from "../evaluation/analyze-recording.ts";
@@ -122,14 +124,16 @@ describe("level", () => {
   });
 
   test("under 8% of guessers reach senior, even with a flawless diagram and extra questions", () => {
-    const labels = Array.from({ length: 500 }, (_, seed) => {
+    const sizes = { small: 150, full: 500 };
+    const labels = Array.from({ length: bySize(sizes) }, (_, seed) => {
       let turn = 0;
       const guess: Chooser = ({ options }) =>
         hash("sha256", `${seed} ${turn++}`, "buffer").readUInt32BE() % options.length;
       const answered = dives.reduce((one) => appendDeepDive(one, guess, guess), textbook.drawn);
       return labelOf(withEvents(answered, guess, guess, guess, guess, guess, guess));
     });
-    expect(labels.filter((label) => label !== "Mid").length / labels.length).toBeLessThan(0.08);
+    const passes = labels.map((label) => Number(label !== "Mid"));
+    expectMeanWithin(passes, 0.08, passes.length / sizes.full);
   });
 
   test.each([
