@@ -3,7 +3,7 @@ import { bundleForNode } from "../../scripts/lib/bundle.mjs";
 
 /**
  * The bundled CLI. Tests run it directly, because scripts/cli.mjs checks the installation and every source file on each start.
- * scripts/command-line.test.ts covers that wrapper.
+ * scripts/command-line.slow.test.ts covers that wrapper.
  */
 export const cliPath: string = await bundleForNode("src/cli/main.ts");
 

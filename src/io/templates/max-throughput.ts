@@ -1,6 +1,6 @@
 /**
  * Max throughput in req/s by template ID, stored so that the home page doesn't have to analyze the templates. To
- * regenerate it, run `npx vitest run src/io/templates/max-throughput.test.ts -u`.
+ * regenerate it, run `npx vitest run src/io/templates/max-throughput.slow.test.ts -u`.
  */
 export const maxThroughputByTemplate: Readonly<Record<string, number>> = {
   "url-shortener": 70000,

@@ -85,7 +85,7 @@ function offerOf({ ratePerSecond: rate, distribution }: Demand): ClassLoad {
   return [rate, rate * meanMs, second, second * meanMs * (scv <= 1 ? 1 + 2 * scv : 3 * scv)];
 }
 
-/** Measured in `tests/models/priorities.test.ts`. */
+/** Measured in `tests/models/priorities.slow.test.ts`. */
 const TYPICAL_ERROR_PERCENT = 10;
 
 function priorityAccuracy(

@@ -16,7 +16,7 @@ test("the stored max throughput of each template matches the analysis", { timeou
   const source = [
     "/**",
     " * Max throughput in req/s by template ID, stored so that the home page doesn't have to analyze the templates. To",
-    " * regenerate it, run `npx vitest run src/io/templates/max-throughput.test.ts -u`.",
+    " * regenerate it, run `npx vitest run src/io/templates/max-throughput.slow.test.ts -u`.",
     " */",
     "export const maxThroughputByTemplate: Readonly<Record<string, number>> = {",
     ...lines,
