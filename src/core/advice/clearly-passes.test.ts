@@ -37,7 +37,7 @@ const cost = (actual: number): SloResult[] => [{ type: "budget", target: 100, ac
 // At this margin, an error rate of 1.12% can be 5%, and one of 0.0032% can be 0.1%.
 it.each<[string, Metrics, Metrics]>([
   ["latency", { slos: p99(199) }, { slos: p99(201) }],
-  ["utilization", { utilization: 0.59 }, { utilization: 0.61 }],
+  ["utilization", { utilization: 0.66 }, { utilization: 0.67 }],
   ["error rate", { errorRate: 0.011 }, { errorRate: 0.012 }],
   ["errors under an availability SLO", { slos: uptime, errorRate: 3e-5 }, { slos: uptime, errorRate: 4e-5 }],
   ["errors under a latency SLO", { slos: p99(10), errorRate: 3e-5 }, { slos: p99(10), errorRate: 4e-5 }],
@@ -45,6 +45,11 @@ it.each<[string, Metrics, Metrics]>([
 ])("passes only within the margin for %s", (_, inside, outside) => {
   expect(clearlyPasses(reportWith(inside), [gap])).toBe(true);
   expect(clearlyPasses(reportWith(outside), [gap])).toBe(false);
+});
+
+it("trusts a small error at the utilization target, but not near the limit for a fix", () => {
+  expect(clearlyPasses(reportWith({ utilization: 0.7 }), [{ ...gap, error: 0.15 }])).toBe(true);
+  expect(clearlyPasses(reportWith({ utilization: 0.87 }), [{ ...gap, error: 0.05 }])).toBe(false);
 });
 
 it.each<[string, boolean, ModelGap[]]>([

@@ -20,7 +20,9 @@ export function clearlyPasses(report: AnalysisReport, gaps: readonly ModelGap[])
   const formulaError = sumBy(gaps, (gap) => (gap.isBackgroundDelay ? 0 : gap.error));
   if (!passesAsRead(verdict) || formulaError >= maxFormulaError || gaps.some(failsInBursts)) return false;
   const margin = 1 + 2 * formulaError;
-  const hasHeadroom = nodes.every((node) => node.demandUtilization * margin <= maxFixedUtilization);
+  // Only saturation changes the verdict. With the full margin below 90%, no fix sized to 70% would pass.
+  const maxUtilization = Math.min(1 / margin, maxFixedUtilization / (1 + formulaError));
+  const hasHeadroom = nodes.every((node) => node.demandUtilization <= maxUtilization);
   return hasHeadroom && journeys.every((journey) => meetsSlos(journey, verdict.slos, margin));
 }
 
