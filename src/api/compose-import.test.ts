@@ -64,7 +64,7 @@ describe("docker compose config", () => {
   test("applies COMPOSE_PROFILES and COMPOSE_PROJECT_NAME in the library", () => {
     const { "compose.yaml": text = "", ...files } = readFixture("compose/profiles");
     const design = readDesign(text, { files, rate: 500 });
-    expect(design.nodes.map(({ id }) => id).sort()).toEqual(["aa", "api", "db", "users"]);
+    expect(design.nodes?.map(({ id }) => id).sort()).toEqual(["aa", "api", "db", "users"]);
     expect(design.name).toBe("shop");
   });
 });
