@@ -7,7 +7,7 @@ import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
 import { STDIO_PATH } from "./standard-streams.ts";
-import { skipWasmOptimization, tuneV8ForShortRun } from "./tune-v8.ts";
+import { skipWasmOptimization } from "./tune-v8.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { assertNoneExist, requireExtension } from "./write-output.ts";
 
@@ -21,7 +21,6 @@ export async function writeReport(file: string, options: ReportOptions): Promise
   // Validate the output file before the slow analyses.
   requireExtension(options.out, documentExtensions);
   if (options.out !== STDIO_PATH && existsSync(options.out)) assertNoneExist([options.out], options.force === true);
-  tuneV8ForShortRun({ isFullReport: true });
   const context = await withDesign(file, options, (design) =>
     reportContextOf(design, { date: today(), ...options }, withProgress),
   );
