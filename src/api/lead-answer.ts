@@ -1,16 +1,11 @@
-import { describeLeadFix } from "#src/core/advice/lead-fix.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
+import { describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
 import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
 import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Analysis } from "./types.ts";
 
-export function leadAnswer(
-  state: SolvedState,
-  shown: AnalysisReport,
-  found = leadFixes(state, shown),
-): Analysis["answer"] {
+export function leadAnswer(state: SolvedState, shown: AnalysisReport, found: readonly LeadFix[]): Analysis["answer"] {
   const fixes = found.map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
   const isFlowGuessed = guessedFlowOf(state.design, shown).caveat !== null;
   return { text: formatLead(state.design, shown), fixes, ...(isFlowGuessed && { isFlowGuessed }) };

@@ -1,7 +1,7 @@
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import { measurementsField } from "#src/api/prepare.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
+import type { LeadFix } from "#src/core/advice/lead-fix.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -75,9 +75,13 @@ function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
 }
 
 /** Formats the output of `analyze --all`. `report` is refined, and trials compare with the analytic one in `state`. */
-export function formatDetails(state: SolvedState, report: AnalysisReport, likely: LikelyRanges): readonly string[] {
+export function formatDetails(
+  state: SolvedState,
+  report: AnalysisReport,
+  likely: LikelyRanges,
+  found: readonly LeadFix[],
+): readonly string[] {
   const { design } = state;
-  const found = leadFixes(state, report);
   const { text, fixes, isFlowGuessed } = leadAnswer(state, report, found);
   const lines = [formatTitle(design.name, report, isFlowGuessed), text, ""];
   if (fixes.length > 0) lines.push(fixesTitle(found), ...fixes.map((fix) => `  ${fix}`), "");

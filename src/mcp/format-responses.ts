@@ -8,6 +8,7 @@ import { allWarnings } from "#src/api/read-warnings.ts";
 import { simulationTable } from "#src/api/simulation-summary.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import type { Circumstances } from "#src/api/types.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
@@ -161,7 +162,7 @@ export function formatAnalysisResponse(
     bottleneck: bottleneckOf(limited),
   });
   const data = {
-    answer: leadAnswer(state, shown),
+    answer: leadAnswer(state, shown, leadFixes(state, shown)),
     passed: report.verdict.passed,
     isPartial: report.verdict.coverage.isPartial,
     ...limitFields(unscaled),

@@ -25,7 +25,7 @@ const flowchart = "flowchart LR\nlb --> api";
 
 it("says next to the verdict that the flow is guessed, even at a public load balancer", () => {
   const state = solve(open("main.tf", fixture("called-balancer.tf")));
-  expect(leadAnswer(state, state.report).isFlowGuessed).toBe(true);
+  expect(leadAnswer(state, state.report, []).isFlowGuessed).toBe(true);
   expect(verdictBanner(state)).toMatchObject({ detail: expect.stringContaining("The flow is guessed") });
 });
 

@@ -1,4 +1,5 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { lazyPattern } from "#src/core/util/lazy-pattern.ts";
 import { charWidths } from "./char-widths.ts";
 
 export type FontWeight = 400 | 600;
@@ -10,18 +11,23 @@ export const safetyFactor = 1.03;
  * Fallback widths for characters that Inter lacks, in thousandths of an em, based on the wider common system fonts. The
  * first match applies.
  */
-const fallbackWidths: readonly (readonly [RegExp, number])[] = [
+const fallbackWidths: readonly (readonly [() => RegExp, number])[] = [
   // Joiners, combining marks, and modifiers have no width.
-  [/[\p{Mn}\p{Me}\p{Cf}\p{Cc}\p{Emoji_Modifier}]/u, 0],
-  [/\p{Zs}/u, 200],
-  [/\p{Regional_Indicator}/u, 650],
-  [/\p{Emoji_Presentation}/u, 1300],
-  [/[\uff61-\uffdc]/u, 520],
-  [/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\u3000-\u303f\uff00-\uff60]/u, 1000],
-  [/[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Thai}\p{Script=Lao}]/u, 640],
-  [/\p{Mc}/u, 400],
-  [/[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}]/u, 660],
-  [/\p{Letter}/u, 780],
+  [lazyPattern(String.raw`[\p{Mn}\p{Me}\p{Cf}\p{Cc}\p{Emoji_Modifier}]`), 0],
+  [lazyPattern(String.raw`\p{Zs}`), 200],
+  [lazyPattern(String.raw`\p{Regional_Indicator}`), 650],
+  [lazyPattern(String.raw`\p{Emoji_Presentation}`), 1300],
+  [lazyPattern(String.raw`[\uff61-\uffdc]`), 520],
+  [
+    lazyPattern(
+      String.raw`[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\u3000-\u303f\uff00-\uff60]`,
+    ),
+    1000,
+  ],
+  [lazyPattern(String.raw`[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Thai}\p{Script=Lao}]`), 640],
+  [lazyPattern(String.raw`\p{Mc}`), 400],
+  [lazyPattern(String.raw`[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}]`), 660],
+  [lazyPattern(String.raw`\p{Letter}`), 780],
 ];
 /** Arrows, symbols, and pictographs are one em wide. */
 const emWidth = 1000;
@@ -53,6 +59,6 @@ export function textWidth(text: string, fontSize: number, weight: FontWeight = 4
 function charWidth(char: string, weight: FontWeight): number {
   return getOrCreate(widthCache[weight], char, () => {
     const baseChar = char.normalize("NFD").charAt(0);
-    return widthCache[weight].get(baseChar) ?? fallbackWidths.find(([pattern]) => pattern.test(char))?.[1] ?? emWidth;
+    return widthCache[weight].get(baseChar) ?? fallbackWidths.find(([pattern]) => pattern().test(char))?.[1] ?? emWidth;
   });
 }

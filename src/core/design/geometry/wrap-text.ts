@@ -1,4 +1,5 @@
 import { graphemesOf, segmentWords } from "#src/core/util/intl-text.ts";
+import { lazyPattern } from "#src/core/util/lazy-pattern.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { type FontWeight, textWidth } from "./text-width.ts";
@@ -10,12 +11,15 @@ export interface FontSpec {
 }
 
 /** Characters that can't start a line: closing brackets, periods, small kana, and iteration marks. */
-const noBreakBefore = /^[\p{Pe}\p{Pf}\p{Po}\p{Mn}\p{Mc}%°ーぁぃぅぇぉっゃゅょゎァィゥェォッャュョヮ々〜～]/u;
+const noBreakBefore = lazyPattern(
+  String.raw`^[\p{Pe}\p{Pf}\p{Po}\p{Mn}\p{Mc}%°ーぁぃぅぇぉっゃゅょゎァィゥェォッャュョヮ々〜～]`,
+);
 /** Characters that can't end a line. */
-const noBreakAfter = /[\p{Ps}\p{Pi}#@$€£¥]$/u;
+const noBreakAfter = lazyPattern(String.raw`[\p{Ps}\p{Pi}#@$€£¥]$`);
 /** Scripts that don't put spaces between words. */
-const unspaced =
-  /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}]/u;
+const unspaced = lazyPattern(
+  String.raw`[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}]`,
+);
 /** A long URL can break after these punctuation characters, and a camelCase name can break before a capital letter. */
 const wordBreakPattern = /(?<=[/\\.,:;_\-–?&=+@|])(?=[^/])|(?<=\p{Ll})(?=\p{Lu})/u;
 
@@ -46,13 +50,14 @@ export function wrapText(text: string, font: FontSpec, width: number): readonly 
     }));
 }
 
-const firstLetter = /\p{Letter}/u;
-const rightToLeft =
-  /[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]/u;
+const firstLetter = lazyPattern(String.raw`\p{Letter}`);
+const rightToLeft = lazyPattern(
+  String.raw`[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]`,
+);
 
 /** Detects the text direction from the first letter, as browsers do for `dir="auto"`. */
 export function isRightToLeft(text: string): boolean {
-  return rightToLeft.test(firstLetter.exec(text)?.[0] ?? "");
+  return rightToLeft().test(firstLetter().exec(text)?.[0] ?? "");
 }
 
 /** Wraps text that has no newlines. `widthOf` returns the available width for a line index. */
@@ -103,7 +108,7 @@ function tokenize(text: string): readonly string[] {
   const pieces: string[] = [];
   for (const run of text.match(/[^ \t]*[ \t]*/g) ?? []) {
     if (run === "") continue;
-    if (!unspaced.test(run)) {
+    if (!unspaced().test(run)) {
       pieces.push(run);
       continue;
     }
@@ -111,7 +116,7 @@ function tokenize(text: string): readonly string[] {
     for (const segment of segmentWords(run)) {
       const before = pieces.length > start ? (pieces.at(-1) ?? "") : "";
       const isJoined =
-        before !== "" && (noBreakBefore.test(segment) || segment.trim() === "" || noBreakAfter.test(before));
+        before !== "" && (noBreakBefore().test(segment) || segment.trim() === "" || noBreakAfter().test(before));
       if (isJoined) pieces[pieces.length - 1] = before + segment;
       else pieces.push(segment);
     }
