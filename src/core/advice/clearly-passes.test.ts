@@ -8,7 +8,7 @@ import { clearlyPasses } from "./clearly-passes.ts";
 
 const { report } = solve(sketchFrom("users reads 10/s -> api x2"));
 const journey = report.journeys[0]?.id ?? "";
-/** Gives a margin of 1.5×. */
+/** Gives a utilization margin of 1.5×. */
 const gap: ModelGap = { reason: "", node: 1, error: 0.25 };
 
 interface Metrics {
@@ -34,13 +34,13 @@ const p99 = (actual: number): SloResult[] => [
 const uptime: SloResult[] = [{ type: "availability", journey, target: 0.998, actual: 0.999, met: true }];
 const cost = (actual: number): SloResult[] => [{ type: "budget", target: 100, actual, met: actual <= 100 }];
 
-// At this margin, an error rate of 1.12% can be 5%, and one of 0.0032% can be 0.1%.
+// If latency doubles, an error rate of 0.25% can be 5%, and one of 0.0001% can be 0.1%.
 it.each<[string, Metrics, Metrics]>([
-  ["latency", { slos: p99(199) }, { slos: p99(201) }],
+  ["latency", { slos: p99(149) }, { slos: p99(151) }],
   ["utilization", { utilization: 0.66 }, { utilization: 0.67 }],
-  ["error rate", { errorRate: 0.011 }, { errorRate: 0.012 }],
-  ["errors under an availability SLO", { slos: uptime, errorRate: 3e-5 }, { slos: uptime, errorRate: 4e-5 }],
-  ["errors under a latency SLO", { slos: p99(10), errorRate: 3e-5 }, { slos: p99(10), errorRate: 4e-5 }],
+  ["error rate", { errorRate: 0.0024 }, { errorRate: 0.0026 }],
+  ["errors under an availability SLO", { slos: uptime, errorRate: 0.9e-6 }, { slos: uptime, errorRate: 1.1e-6 }],
+  ["errors under a latency SLO", { slos: p99(10), errorRate: 0.9e-6 }, { slos: p99(10), errorRate: 1.1e-6 }],
   ["cost", { slos: cost(100) }, { slos: cost(101) }],
 ])("passes only within the margin for %s", (_, inside, outside) => {
   expect(clearlyPasses(reportWith(inside), [gap])).toBe(true);

@@ -8,12 +8,14 @@ import { sumBy } from "#src/core/util/collections.ts";
 export const maxFixedUtilization = 0.9;
 /** From this estimated error on, a formula can be off by a multiple. */
 const maxFormulaError = 0.5;
+/** A tail can be off by much more than the estimate. Three calls to a busy pool had an estimate of 10%, and a 1.6× p99. */
+const tailMargin = 2;
 /** Failed requests count as slow. They barely move a percentile while they're at most this fraction of its tail. */
 const maxFailedTailFraction = 0.1;
 
 /**
- * Whether a design passes even if the formulas are off by twice their estimated error, so that its verdict needs no
- * simulation. The budget needs no margin, because a simulation doesn't change the cost.
+ * Whether a design's verdict needs no simulation: it passes even if latency doubles, and utilization is off by twice the
+ * formulas' estimated error. The budget needs no margin, because a simulation doesn't change the cost.
  */
 export function clearlyPasses(report: AnalysisReport, gaps: readonly ModelGap[]): boolean {
   const { verdict, nodes, journeys } = report;
@@ -21,9 +23,9 @@ export function clearlyPasses(report: AnalysisReport, gaps: readonly ModelGap[])
   if (!passesAsRead(verdict) || formulaError >= maxFormulaError || gaps.some(failsInBursts)) return false;
   const margin = 1 + 2 * formulaError;
   // Only saturation changes the verdict. With the full margin below 90%, no fix sized to 70% would pass.
-  const maxUtilization = Math.min(1 / margin, maxFixedUtilization / (1 + formulaError));
+  const maxUtilization = Math.min(1 / tailMargin, maxFixedUtilization / (1 + formulaError));
   const hasHeadroom = nodes.every((node) => node.demandUtilization <= maxUtilization);
-  return hasHeadroom && journeys.every((journey) => meetsSlos(journey, verdict.slos, margin));
+  return hasHeadroom && journeys.every((journey) => meetsSlos(journey, verdict.slos));
 }
 
 /** The analytic error rate says little about ejections or a backlog that only some runs have. */
@@ -31,7 +33,7 @@ function failsInBursts({ isUnstable, cycleMs }: ModelGap): boolean {
   return isUnstable === true || cycleMs !== undefined;
 }
 
-function meetsSlos(journey: JourneyReport, slos: readonly SloResult[], margin: number): boolean {
+function meetsSlos(journey: JourneyReport, slos: readonly SloResult[]): boolean {
   if (journey.offeredPerSecond === 0) return true;
   const analyticErrorRate = Math.max(0, 1 - successRateWithoutOutages(journey));
   // Timeouts and rejections are tail events. Stretching an exponential tail by m raises a probability p to p^(1/m).
@@ -41,7 +43,7 @@ function meetsSlos(journey: JourneyReport, slos: readonly SloResult[], margin: n
     if (slo.type === "budget" || slo.journey !== journey.id) return true;
     if (slo.type === "availability") return journey.availability * (1 - errorRate) >= slo.target;
     const tailFraction = 1 - slo.percentile / 100;
-    const isFast = slo.actual !== null && slo.actual * margin <= slo.target;
+    const isFast = slo.actual !== null && slo.actual * tailMargin <= slo.target;
     return isFast && errorRate <= maxFailedTailFraction * tailFraction;
   });
 }
