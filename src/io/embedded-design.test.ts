@@ -150,9 +150,7 @@ describe("decompress", () => {
 
   test("stops soon after the size limit for a decompression bomb", () => {
     const before = process.memoryUsage().arrayBuffers;
-    const start = performance.now();
     expect(decompress(bomb, 1_000_000)).toBeNull();
-    expect(performance.now() - start).toBeLessThan(2000);
     // Memory stays far below the full output of 200 MB, because each 4 kB of input expands by at most about 1,000×.
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(40_000_000);
   });

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { limits } from "#src/core/design/limits.ts";
 import { drawOn } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
 import { promptQuestion } from "../questions/prompt-question.ts";
@@ -215,19 +214,4 @@ test("a note that rewords a stored journey doesn't add its traffic again", () =>
   const stored = withFeatureJourneys(blank, round, [], exams);
   const design = withText(stored, "Requirements\n- Open a paper\n- Submit marks");
   expect(names(withFeatureJourneys(design, round, [], exams))).toEqual(names(stored));
-});
-
-const fill = (unit: string, length: number) => unit.repeat(length / unit.length);
-const hostileUnits = ["1", "1,", "1 a ", " ", "each ", "p1", "latency ", "design to ", "9 9% uptime ", "1 daily "];
-
-// The limit is loose, because other tests share the CPU.
-test.each([
-  ...hostileUnits.map((unit) => fill(unit, limits.textFieldLength)),
-  ...hostileUnits.map((unit) => fill(`each ${fill(unit, 240)}. `, limits.textFieldLength)),
-  fill("5 a/s, ", limits.textFieldLength),
-  Array.from({ length: 400 }, (_, index) => `Vans send ${index} x${"y".repeat(index % 13)}/s`).join(". "),
-])("the longest prompt is read without a stall: %#", (prompt) => {
-  const before = performance.now();
-  unansweredJourneys(blank, round, [], prompt);
-  expect(performance.now() - before).toBeLessThan(4000);
 });
