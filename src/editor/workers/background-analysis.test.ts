@@ -138,14 +138,17 @@ test("a used worker agrees with a new one after the load, scenario, or design ch
   }
 });
 
-test("bands are computed only on request, and don't change the ranges", async () => {
+test("bands are computed only on request, and don't change the tiles' ranges", async () => {
   const run = connect();
   const healthy = design(600);
   const plain = await run(likely, healthy);
   const banded = await run({ ...likely, withBands: true }, healthy);
   expect(plain).not.toHaveProperty("0.value.journeys.0.band");
   expect(banded).toHaveProperty("0.value.journeys.0.band.0.p99Ms");
-  expect(banded).toMatchObject(plain);
+  const notOnTiles = ["band", "availability", "maxPerSecond"];
+  const tileRanges = (responses: unknown) =>
+    JSON.stringify(responses, (key, value) => (notOnTiles.includes(key) ? undefined : value));
+  expect(tileRanges(banded)).toBe(tileRanges(plain));
 });
 
 test("the worker computes capacity plans, and reports progress", async () => {

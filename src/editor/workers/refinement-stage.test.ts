@@ -75,7 +75,9 @@ test("likely ranges match the refined report, and appear beside no other", async
   await createBackgroundRunner(options)(structuredClone({ type: "study", designId: 1, design, question }));
 
   const solved = { ...reportOf(boundedQueueDesign()), design, catalog, whatIfEffects: [] };
-  expect(currentLikelyRanges(state())).toMatchObject(likelyRanges(solved, { shown: refinedReport(solved) }));
+  expect(currentLikelyRanges(state())).toMatchObject(
+    likelyRanges(solved, { shown: refinedReport(solved), isForText: true }),
+  );
   const changes = [
     { headline: analytic },
     { headline: refined && { ...refined, load: 2 } },
