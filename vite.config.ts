@@ -15,6 +15,7 @@ import { templateThumbnails } from "./scripts/vite-plugins/template-thumbnails.m
 import { testCache } from "./scripts/vite-plugins/test-cache.mjs";
 import { unpackedFonts } from "./scripts/vite-plugins/unpacked-fonts.mjs";
 import { metaPolicy } from "./src/server/security-headers.mjs";
+import { ComponentsFirstSequencer } from "./tests/support/dom/sequencer.ts";
 import { isFullSize } from "./tests/support/sample-size.ts";
 
 /** Adds the content security policy to the built page as a meta tag, so that it applies on any static host. */
@@ -100,6 +101,9 @@ export default defineConfig({
     exclude: excludedByTier[tier] ?? [],
     setupFiles: ["tests/support/seed-properties.ts"],
     environment: "node",
+    // A component test selects this environment in its first line.
+    alias: { "vitest-environment-dom": `${import.meta.dirname}/tests/support/dom/environment.ts` },
+    sequence: { sequencer: ComponentsFirstSequencer },
     pool: "threads",
     isolate: false,
     // Use every core. The default leaves one idle, which is half of a two-core machine.

@@ -255,6 +255,8 @@ export const testPackages: readonly string[] = [
   "ajv",
   "@modelcontextprotocol/client",
   "fake-indexeddb",
+  "@testing-library/react",
+  "@testing-library/user-event",
   "react",
   "react-dom",
   "valibot",

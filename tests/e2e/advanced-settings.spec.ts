@@ -66,6 +66,26 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
       .first(),
   ).toBeAttached();
 
+  await test.step("the browser's undo works after an ambiguous number is resolved", async () => {
+    await componentNode(page, "Ads").dispatchEvent("click");
+    await allSettings(page).click();
+    const latency = inspectorPane(page).getByRole("textbox", { name: "Base latency", exact: true });
+    await latency.fill("1,234");
+    await page.getByRole("button", { name: /^1234\sms$/u }).press("Enter");
+    await latency.fill("3.456");
+    await page.getByRole("button", { name: /^3\.456\sms$/u }).click();
+    await page.keyboard.press("Control+z");
+    await expect(latency).toHaveValue("1234");
+    await setField(page, "Base latency", "5");
+  });
+
+  await test.step("the fields of a service time distribution are accessible", async () => {
+    await openInspectorGroup(page, "Queueing");
+    await inspectorPane(page).getByRole("combobox", { name: "Service time distribution" }).selectOption("Percentiles");
+    await expect(inspectorPane(page).getByRole("textbox", { name: "Service time p50" })).toBeVisible();
+    await expectAccessible(page, "service time percentiles");
+  });
+
   await test.step("a rejected value is applied when another setting makes it valid", async () => {
     await componentNode(page, "Carts").dispatchEvent("click");
     await allSettings(page).click();
@@ -97,33 +117,4 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
     await page.keyboard.press("Enter");
     await expect(inspectorPane(page).getByRole("list", { name: "Entities" })).toHaveText("CartKey: userId · items");
   });
-});
-
-test("the inspector sets a service time distribution", async ({ page }) => {
-  const timing = { concurrency: 4, capacityPerSecond: 400, latencyMs: 10 };
-  const nodes = shop.nodes.map((node) => (node.id === "api" ? { ...node, settings: timing } : node));
-  await openHome(page);
-  await dropFile(page, "shop.plimsoll.json", JSON.stringify({ ...shop, nodes }));
-  await expect.poll(() => utilization(page, "Shop")).toBe(50);
-  await componentNode(page, "Shop").dispatchEvent("click");
-  await allSettings(page).click();
-  await openInspectorGroup(page, "Queueing");
-  const inspector = inspectorPane(page);
-  const family = inspector.getByRole("combobox", { name: "Service time distribution" });
-
-  await family.selectOption("Log-normal");
-  await expect(inspector).toContainText(/mean 10\sms, p50 7\.07\sms, p99 49\sms/u);
-  await family.selectOption("Truncated Pareto");
-  await setField(page, "Max service time", "30");
-  await expect(inspector).toContainText("limits the variability to 0.768");
-
-  await family.selectOption("Percentiles");
-  await setField(page, "Service time p50", "40");
-  await expect(inspector.getByRole("alert")).toContainText("below p50");
-  await setField(page, "Service time p95", "40");
-  await setField(page, "Service time p99", "40");
-  await expect(inspector.getByRole("alert")).toBeHidden();
-  await expect(inspector).toContainText(/Concurrency 4 serves 100\sreq\/s/u);
-  await expect.poll(() => utilization(page, "Shop")).toBe(200);
-  await expectAccessible(page, "service time percentiles");
 });

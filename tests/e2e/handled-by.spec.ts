@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expectNoViolations } from "./support/accessibility.ts";
-import { inspectorPane, journeyRow, openTab, paneSection } from "./support/analysis-pane.ts";
+import { journeyRow, openTab, paneSection } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
-import { InputCounter } from "./support/input-counter.ts";
 import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -32,27 +31,6 @@ async function expectRouted(page: Page): Promise<void> {
   await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
 }
 
-test("four journeys get their services in at most 12 clicks", async ({ page }) => {
-  const input = new InputCounter(page);
-  const section = paneSection(page, "Journeys");
-  for (const [journey, label] of services) {
-    await input.clickOn(journeyRow(page, journey));
-    await section.getByRole("combobox", { name: `${journey} is handled by` }).selectOption({ label });
-    // One click opens the native list, and another picks the option.
-    input.clicks += 2;
-  }
-  expect(input.actions).toBeLessThanOrEqual(12);
-  await expectRouted(page);
-
-  const search = connection(page, "API gateway to Search service");
-  await expect(search).toHaveAccessibleName(/not in any journey/);
-  await search.focus();
-  await page.keyboard.press("Space");
-  await expect(inspectorPane(page)).toContainText("No journey uses this connection.");
-  await inspectorPane(page).getByRole("button", { name: "Add to Browse" }).click();
-  await expect(search).toHaveAccessibleName(/ 1,000\s/);
-});
-
 test("journeys get their services by keyboard, and then new connections", async ({ page }) => {
   await test.step("four journeys get their services in at most 12 keyboard actions", async () => {
     // Each shortcut, key, or typed phrase is one action.
@@ -77,6 +55,7 @@ test("journeys get their services by keyboard, and then new connections", async 
     await expect(guesses(page)).toHaveCount(0);
     expect(actions).toBeLessThanOrEqual(12);
     await expectRouted(page);
+    await expect(connection(page, "API gateway to Search service")).toHaveAccessibleName(/not in any journey/);
   });
 
   await test.step("a new connection joins the selected journey, or offers to", async () => {

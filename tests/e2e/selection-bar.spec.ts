@@ -42,22 +42,6 @@ test("the selection toolbar offers common actions and covers no component", asyn
   await expect(bar.getByRole("button", { name: "Settings" })).toHaveCount(0);
 });
 
-test("the inspector offers a type for a plain box, and can use its note as the rationale", async ({ page }) => {
-  await openEmptyDesign(page);
-  await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
-  await page.keyboard.press("Escape");
-  await componentNode(page, "Checkout").click();
-  await analysisButton(page).click();
-  await page.getByRole("button", { name: "Choose type" }).click();
-  await expect(page.getByRole("menu")).toBeVisible();
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Rationale" }).click();
-  await page.getByRole("button", { name: "Use text from pinned note" }).click();
-  await expect(page.getByRole("textbox", { name: /^Why is this component needed/ })).toHaveValue(
-    "No seat is sold twice",
-  );
-});
-
 test("the selection toolbar styles, aligns, and groups items", async ({ page }) => {
   await openEmptyDesign(page);
 

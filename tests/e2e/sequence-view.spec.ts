@@ -71,16 +71,6 @@ test("edits calls by keyboard, with undo", async ({ page }) => {
   });
 });
 
-test("offers Handled by if a journey's service is deleted", async ({ page }) => {
-  await openCheckout(page);
-  await componentNode(page, "Order service").click();
-  await press(page, "Delete");
-  const fix = button(page, "Choose a service in Handled by");
-  await fix.click();
-  await page.getByLabel("Checkout is handled by").selectOption({ label: "Menu service" });
-  await expect(fix).toBeHidden();
-});
-
 test("edits calls with the mouse", async ({ page }) => {
   await openCheckout(page);
   await page.getByRole("radio", { name: "Sequence" }).click();

@@ -1,31 +1,6 @@
-import { readFileSync } from "node:fs";
 import { expectAccessible } from "./support/accessibility.ts";
 import { openSection, openTab, paneSection } from "./support/analysis-pane.ts";
-import { designName, dropFile, openHome, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
-
-const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.plimsoll.json", import.meta.url), "utf8");
-
-test("the Risks tab lists the problems that Hachyderm's operators reported, by severity", async ({ page }) => {
-  await openHome(page);
-  await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
-  await expect(designName(page)).toHaveValue(/Hachyderm/);
-  await openTab(page, "Overview");
-  const topRisks = paneSection(page, "Other risks");
-  // Solving a model with blocked threads takes several seconds.
-  await expect(topRisks.getByRole("button").first()).toHaveText(/^High Alice, one used server outage .* 53%/, {
-    timeout: 40_000,
-  });
-  await expect(topRisks.getByRole("button")).toHaveCount(2);
-  await expect(await openSection(page, "Single points of failure")).toContainText("Alice, one used server");
-  const others = paneSection(page, "Risks by severity").getByRole("listitem");
-  await expect(others).toHaveCount(17);
-  const severities = await others.locator("[data-severity]").allTextContents();
-  expect(severities.join("")).toMatch(/^(High)+(Medium)+(Low)+$/);
-  await expect(others).toContainText(["A slowdown in Postgres on Alice takes down Puma"]);
-  await page.getByLabel("Filter risks").fill("client pools");
-  await expect(others).toHaveText([/Client pools exceed the connection limit of Postgres on Alice/]);
-});
 
 test("a cache that shields its database can be simulated, fixed, and accepted as a risk", async ({ page }) => {
   await page.goto("/");
@@ -64,20 +39,6 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
   await expect(accepted).toContainText("A prototype.");
   await accepted.getByRole("button", { name: /^Reopen risk/ }).click();
   await expect(remaining).toHaveCount(1);
-});
-
-test("the top risks say that they're computing until the first analysis arrives", async ({ page }) => {
-  await page.addInitScript(() => {
-    const NativeWorker = Worker;
-    window.Worker = class extends NativeWorker {
-      constructor(url: string | URL, options?: WorkerOptions) {
-        super(url, options);
-        if (String(url).includes("analysis.worker")) this.postMessage = () => {};
-      }
-    };
-  });
-  await openTemplate(page);
-  await expect(page.getByText("Computing risks…")).toBeVisible();
 });
 
 test("one entry lists the managed services, and each is accepted separately", async ({ page }) => {

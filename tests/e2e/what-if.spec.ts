@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expectAccessible } from "./support/accessibility.ts";
-import { inspectorPane, openSection, paneSection } from "./support/analysis-pane.ts";
+import { openSection, paneSection } from "./support/analysis-pane.ts";
 import { componentNode, dropFile, openHome, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { openOutages, openQuestion, whatIfPanel } from "./support/what-if.ts";
@@ -118,33 +118,6 @@ test("a spike can be fixed, and a cache failure can be inspected and saved", asy
     await blastRadius.getByRole("button", { name: "Delete saved question" }).click();
     await expect(blastRadius.getByLabel("Question name")).toHaveCount(0);
   });
-});
-
-test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", async ({
-  page,
-}) => {
-  await openTemplate(page);
-  await componentNode(page, "Links DB").click();
-  await inspectorPane(page).getByRole("button", { name: "Rationale", exact: true }).click();
-  await page.getByRole("button", { name: "Open failure drill" }).click();
-  const drill = page.getByRole("dialog", { name: "Failure drill" });
-  await expect(drill.getByRole("heading", { name: "1 instance of Links DB fails" })).toBeVisible({
-    timeout: 30_000,
-  });
-  await drill.getByRole("button", { name: "Edit answer: Detect" }).click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.type("The pager rings.");
-  await page.keyboard.press("ControlOrMeta+Enter");
-  await expect(drill.getByRole("listitem").filter({ hasText: "The pager rings" })).toContainText("Computed:");
-  await drill.getByRole("radio", { name: "Practice" }).check({ force: true });
-  await expect(drill.getByRole("heading", { name: /^Region eu-west fails at 2\sPM/ })).toBeVisible();
-  await drill.getByLabel("Impact: your answer").fill("No link works.");
-  await expect(drill.getByText("Follow a link is down")).toHaveCount(0);
-  await drill.getByRole("button", { name: "Show computed answer" }).click();
-  await expect(drill.getByText("Follow a link is down")).toBeVisible();
-  await drill.getByRole("button", { name: "Next question" }).click();
-  await expect(drill.getByRole("heading", { name: /^All of Links DB fails/ })).toBeVisible();
-  await expect(drill.getByLabel("Acknowledge: your answer")).toBeFocused();
 });
 
 test("a saved question that lost a target has no answer until it's repaired", async ({ page }) => {

@@ -1,0 +1,65 @@
+// @vitest-environment dom
+import { readFileSync } from "node:fs";
+import { screen, waitFor, within } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { expect, test } from "vitest";
+import { renderEditor } from "#tests/support/dom/render-editor.tsx";
+import { click, expectText, find, openSection, pressUndo } from "#tests/support/dom/user.ts";
+import { parseDesign } from "#tests/support/editor/views.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+function expectAvailability(text: RegExp): Promise<void> {
+  return waitFor(() => {
+    const tiles = within(screen.getByRole("list", { name: "Key metrics" }));
+    expect(tiles.getByRole("button", { name: /^Availability/ })).toHaveTextContent(text);
+  });
+}
+
+test("a realistic design has the same availability and downtime in its tile and in the Risks tab", async () => {
+  await renderEditor(parseDesign(readFileSync("tests/support/realistic/designs/food.plimsoll.json", "utf8")));
+  // Browse needs the CDN (8.8 h), and S3 and the menu database for a tenth of its requests each.
+  await expectAvailability(/99\.88%.*down 10 h/i);
+  await click("tab", /^Risks/);
+  const risks = await find("tabpanel", /^Risks/);
+  await expectText(risks, "99.88%, down 10 h a year");
+  await userEvent.click(within(risks).getByText("Downtime by journey and cause"));
+  await expectText(risks, /Any impact\/year\s*24 h/);
+});
+
+test("marking a load balancer's targets as copies lowers downtime, and can be undone", async () => {
+  const { select } = await renderEditor(sketchFrom("users reads 100/s -> lb -> menu service x1, order service x1"));
+  // One instance is down 10 min a year. A redundant pair, such as the load balancer, shares a tenth of its failures.
+  await expectAvailability(/down 11 min/i);
+  select("Load balancer");
+  await click("radio", "Copies");
+  await click("button", "Close inspector");
+  await expectAvailability(/down 2 min/i);
+  await pressUndo();
+  await expectAvailability(/down 11 min/i);
+});
+
+test("the top risks say that they're computing until the first analysis arrives", async () => {
+  await renderEditor(sketchFrom("users 100/s -> api -> postgres"));
+  expect(screen.getByText("Computing risks…")).toBeVisible();
+  await waitFor(() => expect(screen.queryByText("Computing risks…")).toBeNull());
+});
+
+test("lists the problems that Hachyderm's operators reported, by severity", async () => {
+  await renderEditor(parseDesign(readFileSync("tests/models/real-systems/hachyderm-2022.plimsoll.json", "utf8")));
+  await waitFor(() => {
+    const topRisks = within(screen.getByRole("region", { name: "Other risks" })).getAllByRole("button");
+    expect(topRisks[0]).toHaveTextContent(/^High Alice, one used server outage .* 53%/);
+    expect(topRisks).toHaveLength(2);
+  });
+  await click("tab", /^Risks/);
+  await expectText(await openSection("Single points of failure"), "Alice, one used server");
+  const others = await find("region", "Risks by severity");
+  await waitFor(() => expect(within(others).getAllByRole("listitem")).toHaveLength(17));
+  const severities = Array.from(others.querySelectorAll("li [data-severity]"), (badge) => badge.textContent);
+  expect(severities.join("")).toMatch(/^(High)+(Medium)+(Low)+$/);
+  expect(others).toHaveTextContent("A slowdown in Postgres on Alice takes down Puma");
+  await userEvent.type(screen.getByLabelText("Filter risks"), "client pools");
+  expect(within(others).getByRole("listitem")).toHaveTextContent(
+    "Client pools exceed the connection limit of Postgres on Alice",
+  );
+});

@@ -1,0 +1,54 @@
+// @vitest-environment dom
+import { screen, waitFor, within } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { expect, test } from "vitest";
+import { renderEditor } from "#tests/support/dom/render-editor.tsx";
+import { choose, click, enter, expectText, find } from "#tests/support/dom/user.ts";
+import { parseDesign } from "#tests/support/editor/views.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+test("sets a service time distribution", async () => {
+  const file = {
+    format: "plimsoll",
+    version: 1,
+    journeys: [{ id: "browse", source: "web", ratePerSecond: 200 }],
+    nodes: [
+      { id: "web", kind: "client" },
+      { id: "api", kind: "service", name: "Shop", settings: { concurrency: 4, capacityPerSecond: 400, latencyMs: 10 } },
+    ],
+    edges: [{ source: "web", target: "api" }],
+  };
+  const { select, utilization } = await renderEditor(parseDesign(JSON.stringify(file)));
+  await waitFor(() => expect(utilization("Shop")).toBeCloseTo(0.5));
+  select("Shop");
+  await click("searchbox", "All settings");
+  await click("button", "Queueing");
+  const inspector = await find("complementary", "Inspector");
+  await choose("Service time distribution", "Log-normal");
+  await expectText(inspector, "mean 10 ms, p50 7.07 ms, p99 49 ms");
+
+  await choose("Service time distribution", "Truncated Pareto");
+  await enter("Max service time", "30");
+  await expectText(inspector, "limits the variability to 0.768");
+
+  await choose("Service time distribution", "Percentiles");
+  await enter("Service time p50", "40");
+  expect(within(inspector).getByRole("alert")).toHaveTextContent("below p50");
+  await enter("Service time p95", "40");
+  await enter("Service time p99", "40");
+  await waitFor(() => expect(within(inspector).queryByRole("alert")).toBeNull());
+  await expectText(inspector, "Concurrency 4 serves 100 req/s");
+  await waitFor(() => expect(utilization("Shop")).toBeCloseTo(2));
+});
+
+test("offers a type for a plain box, and can use its note as the rationale", async () => {
+  const { select } = await renderEditor(sketchFrom("fans, phones, sensors -> checkout # No seat is sold twice"));
+  select("Checkout");
+  await click("button", "Analyze");
+  await click("button", "Choose type");
+  expect(await screen.findByRole("menu")).toBeVisible();
+  await userEvent.keyboard("{Escape}");
+  await click("button", "Rationale");
+  await click("button", "Use text from pinned note");
+  expect(await find("textbox", /^Why is this component needed/)).toHaveValue("No seat is sold twice");
+});
