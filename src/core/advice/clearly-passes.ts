@@ -23,7 +23,7 @@ export function clearlyPasses(report: AnalysisReport, gaps: readonly ModelGap[])
   if (!passesAsRead(verdict) || formulaError >= maxFormulaError || gaps.some(failsInBursts)) return false;
   const margin = 1 + 2 * formulaError;
   // Only saturation changes the verdict. With the full margin below 90%, no fix sized to 70% would pass.
-  const maxUtilization = Math.min(1 / tailMargin, maxFixedUtilization / (1 + formulaError));
+  const maxUtilization = Math.min(1 / margin, maxFixedUtilization / (1 + formulaError));
   const hasHeadroom = nodes.every((node) => node.demandUtilization <= maxUtilization);
   return hasHeadroom && journeys.every((journey) => meetsSlos(journey, verdict.slos));
 }
@@ -37,7 +37,7 @@ function meetsSlos(journey: JourneyReport, slos: readonly SloResult[]): boolean 
   if (journey.offeredPerSecond === 0) return true;
   const analyticErrorRate = Math.max(0, 1 - successRateWithoutOutages(journey));
   // Timeouts and rejections are tail events. Stretching an exponential tail by m raises a probability p to p^(1/m).
-  const errorRate = analyticErrorRate ** (1 / margin);
+  const errorRate = analyticErrorRate ** (1 / tailMargin);
   if (errorRate > maxErrorRate) return false;
   return slos.every((slo) => {
     if (slo.type === "budget" || slo.journey !== journey.id) return true;
