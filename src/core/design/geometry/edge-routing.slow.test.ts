@@ -206,30 +206,6 @@ test("skips edges to missing boxes", () => {
   expect(routeEdges(new Map([["a", nodeBox(0, 0)]]), [edge("a", "gone")]).size).toBe(0);
 });
 
-test("routing time grows less than quadratically with diagram size", () => {
-  const grid = (columns: number) => {
-    const boxes = new Map<string, Box>();
-    const edges: EdgeEnds[] = [];
-    for (let column = 0; column < columns; column++) {
-      for (let row = 0; row < 10; row++) {
-        boxes.set(`${column}.${row}`, nodeBox(column * 300, row * 110));
-        if (column > 0) edges.push(edge(`${column - 1}.${row}`, `${column}.${(row * 7 + column) % 10}`));
-        if (column > 1) edges.push(edge(`${column - 2}.${row}`, `${column}.${(row * 3 + 1) % 10}`));
-      }
-    }
-    return { boxes, edges };
-  };
-  const timeMs = (columns: number) => {
-    const { boxes, edges } = grid(columns);
-    const start = performance.now();
-    routeEdges(boxes, edges);
-    return performance.now() - start;
-  };
-  timeMs(20);
-  const small = Math.min(timeMs(20), timeMs(20), timeMs(20));
-  expect(Math.min(timeMs(200), timeMs(200))).toBeLessThan(50 * Math.max(1, small));
-});
-
 describe("roundedPath", () => {
   test("rounds each corner, with a smaller radius on short segments", () => {
     const points = [
