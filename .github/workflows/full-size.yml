@@ -1,5 +1,5 @@
 # Runs every test at full size, and the core flow in other browsers.
-name: Prove
+name: Full-size tests
 
 on:
   schedule:

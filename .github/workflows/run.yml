@@ -1,4 +1,4 @@
-# Runs one test command. The CI and Prove workflows call it.
+# Runs one test command. The other test workflows call it.
 name: Run
 
 on:

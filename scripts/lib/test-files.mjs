@@ -7,11 +7,11 @@ const folders = ["src", "component-library", "scripts", "tests"];
 /**
  * Lists the Vitest and Playwright files whose path contains any of the filters, or all of them if there are none.
  *
- * @param {readonly string[]} [filters] paths, or parts of paths
+ * @param {readonly string[]} [filters] paths, or substrings of paths
  * @returns {string[]} paths relative to the root
  */
 export function listTestFiles(filters = []) {
-  const parts = filters.map(toPathPart);
+  const substrings = filters.map(toSubstring);
   return folders
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map(
@@ -19,18 +19,18 @@ export function listTestFiles(filters = []) {
       ),
     )
     .filter((path) => /\.test\.tsx?$/.test(path) || isE2eTest(path))
-    .filter((path) => parts.length === 0 || parts.some((part) => path.includes(part)));
+    .filter((path) => substrings.length === 0 || substrings.some((substring) => path.includes(substring)));
 }
 
 /**
  * @param {string} filter
  * @returns {string}
  */
-function toPathPart(filter) {
+function toSubstring(filter) {
   // npm runs scripts in the root, and sets INIT_CWD to the folder where the user typed the command.
   const path = resolve(process.env["INIT_CWD"] ?? root, filter);
-  const part = existsSync(path) ? relative(root, path) : filter;
-  return part.replaceAll(sep, "/");
+  const substring = existsSync(path) ? relative(root, path) : filter;
+  return substring.replaceAll(sep, "/");
 }
 
 /** @param {string} path */
