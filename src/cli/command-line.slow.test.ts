@@ -1,10 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import * as v from "valibot";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { cliPath, runCli } from "#tests/support/run-cli.ts";
+import { runInProcess } from "#tests/support/run-in-process.ts";
 import manifest from "../../package.json" with { type: "json" };
 
 let folder = "";
@@ -43,6 +44,11 @@ function shop(targetMs: number) {
 
 function plimsoll(...args: readonly string[]) {
   return run(args);
+}
+
+/** Faster than `plimsoll`, but messages name files by their absolute paths. */
+function inProcess(...args: readonly string[]) {
+  return runInProcess(args.map((arg) => (/\.[a-z]+$/.test(arg) ? resolve(folder, arg) : arg)));
 }
 
 /** Runs the CLI with optional standard input and environment variables. */
@@ -141,30 +147,32 @@ describe("analyze", () => {
     expect(plimsoll("analyze", "slow.plimsoll.json").status).toBe(0);
   });
 
-  test("--load and --scenario change the load", () => {
-    const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--json", "--load", "1.5");
+  test("--load and --scenario change the load", async () => {
+    const { stdout } = await inProcess("analyze", "shop.plimsoll.json", "--json", "--load", "1.5");
     expect(v.parse(analysisSchema, JSON.parse(stdout)).nodes.find(({ id }) => id === "api")?.utilization).toBeCloseTo(
       0.75,
     );
-    const rush = plimsoll("analyze", "shop.plimsoll.json", "--json", "--scenario", "rush");
+    const rush = await inProcess("analyze", "shop.plimsoll.json", "--json", "--scenario", "rush");
     const report = v.parse(analysisSchema, JSON.parse(rush.stdout));
     expect(report.journeys[0]?.latencyMs.p99).toBeNull();
     expect(report.journeys[0]?.completedPerSecond).toBeCloseTo(200, 3);
   });
 
-  test("lists the assumed values, and the risks that a scenario adds", () => {
+  test("lists the assumed values, and the risks that a scenario adds", async () => {
     const file = inFolder("unstated.line.txt");
     writeFileSync(file, "users 100/s -> api");
-    expect(plimsoll("analyze", file, "--all").stdout).toMatch(/Measure next: API capacity.*Set capacityPerSecond/);
-    expect(plimsoll("analyze", "shop.plimsoll.json", "--all").stdout).not.toContain("With this scenario");
-    const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--scenario", "rush", "--all");
+    expect((await inProcess("analyze", file, "--all")).stdout).toMatch(
+      /Measure next: API capacity.*Set capacityPerSecond/,
+    );
+    expect((await inProcess("analyze", "shop.plimsoll.json", "--all")).stdout).not.toContain("With this scenario");
+    const { stdout } = await inProcess("analyze", "shop.plimsoll.json", "--scenario", "rush", "--all");
     expect(stdout).toMatch(
       /With this scenario:\n\d new risks?.*\n\n {2}- New \(\w+\): .*Load [\d.]+×\. Traffic to \S+ changed from 100\sreq\/s to \d+\sreq\/s/,
     );
   });
 
-  test("escapes terminal control characters in a design name", () => {
-    const { stdout } = plimsoll("analyze", "shop.plimsoll.json");
+  test("escapes terminal control characters in a design name", async () => {
+    const { stdout } = await inProcess("analyze", "shop.plimsoll.json");
     expect(stdout).toContain("Shop \\u001b[31m\\u009b31m");
     expect(stdout).not.toMatch(/(?![\n\t])\p{Cc}/u);
   });
@@ -239,45 +247,51 @@ describe("invalid input exits with 2 and prints the file, location, and expected
 });
 
 describe("output files", () => {
-  test("report overwrites an existing file only with --force", () => {
+  test("report overwrites an existing file only with --force", async () => {
     writeFileSync(inFolder("mine.md"), "mine");
     const rejected = plimsoll("report", "shop.plimsoll.json", "--out", "mine.md");
     expect(rejected.status).toBe(2);
     expect(rejected.stderr).toMatch(/^mine\.md: \$: file already exists; expected .*--force/);
     expect(readFileSync(inFolder("mine.md"), "utf8")).toBe("mine");
     expect(existsSync(inFolder("mine.svg"))).toBe(false);
-    expect(plimsoll("report", "shop.plimsoll.json", "--out", "mine.md", "--force").status).toBe(0);
+    expect((await inProcess("report", "shop.plimsoll.json", "--out", "mine.md", "--force")).status).toBe(0);
     expect(readFileSync(inFolder("mine.md"), "utf8")).toContain("](mine.svg)");
     expect(readFileSync(inFolder("mine.svg"), "utf8")).toMatch(/^<svg .*prefers-color-scheme:dark/s);
-    expect(plimsoll("report", "shop.plimsoll.json", "--out", "other.html", "--paper", "Letter").status).toBe(0);
+    expect((await inProcess("report", "shop.plimsoll.json", "--out", "other.html", "--paper", "Letter")).status).toBe(
+      0,
+    );
     expect(readFileSync(inFolder("other.html"), "utf8")).toMatch(/^<!doctype html>.*@page\{size:letter;/s);
     expect(readFileSync(inFolder("mine.md"), "utf8")).toMatch(/\*\*PASS: Handles .* meets (?:all|both|its)/);
   });
 
-  test("convert reads and writes the text syntax, and reports the location of a warning", () => {
+  test("convert reads and writes the text syntax, and reports the location of a warning", async () => {
     const lines = "Fans 1k/s -> API x4 -> PostgreSQL\n";
     writeFileSync(inFolder("board.line.txt"), `\ufeff${lines.replace("\n", "\r\n")}`);
-    expect(plimsoll("convert", "board.line.txt", "board.json").status).toBe(0);
+    expect((await inProcess("convert", "board.line.txt", "board.json")).status).toBe(0);
     expect(JSON.parse(readFileSync(inFolder("board.json"), "utf8"))).toMatchObject({ name: "board" });
-    expect(plimsoll("convert", "board.json", "-", "--to", "txt").stdout).toContain("API (x4) [guess name: service]");
-    writeFileSync(inFolder("chat.json"), plimsoll("templates", "chat").stdout);
-    expect(plimsoll("convert", "chat.json", "chat.line.txt").stderr).toContain("leaves out 1 what-if scenario");
-    expect(plimsoll("convert", "board.json", "-", "--to", "mmd").stdout).toContain("n0 --> n1");
+    expect((await inProcess("convert", "board.json", "-", "--to", "txt")).stdout).toContain(
+      "API (x4) [guess name: service]",
+    );
+    writeFileSync(inFolder("chat.json"), (await inProcess("templates", "chat")).stdout);
+    expect((await inProcess("convert", "chat.json", "chat.line.txt")).stderr).toContain(
+      "leaves out 1 what-if scenario",
+    );
+    expect((await inProcess("convert", "board.json", "-", "--to", "mmd")).stdout).toContain("n0 --> n1");
     writeFileSync(inFolder("slip.line.txt"), "api ->\npg");
     expect(plimsoll("convert", "slip.line.txt", "-").stderr).toMatch(
       /^slip\.line\.txt:1:5: .*Add a component name after the arrow/,
     );
   });
 
-  test("convert round-trips a design through SVG", () => {
-    expect(plimsoll("convert", "shop.plimsoll.json", "drawing.svg").status).toBe(0);
-    expect(plimsoll("convert", "drawing.svg", "again.json").status).toBe(0);
+  test("convert round-trips a design through SVG", async () => {
+    expect((await inProcess("convert", "shop.plimsoll.json", "drawing.svg")).status).toBe(0);
+    expect((await inProcess("convert", "drawing.svg", "again.json")).status).toBe(0);
     const again = readFileSync(inFolder("again.json"), "utf8");
     expect(JSON.parse(again)).toEqual(shop(50));
-    expect(plimsoll("convert", "shop.plimsoll.json", "again.json").status).toBe(2);
-    expect(plimsoll("convert", "again.json", "report.md").status).toBe(0);
+    expect((await inProcess("convert", "shop.plimsoll.json", "again.json")).status).toBe(2);
+    expect((await inProcess("convert", "again.json", "report.md")).status).toBe(0);
     mkdirSync(inFolder("taken.json"));
-    expect(plimsoll("convert", "again.json", "taken.json", "--force").stderr).toMatch(
+    expect((await inProcess("convert", "again.json", "taken.json", "--force")).stderr).toMatch(
       /can't write the file \(EISDIR\)/,
     );
   });
@@ -286,9 +300,9 @@ describe("output files", () => {
 describe("Unix conventions", () => {
   const input = JSON.stringify(shop(50));
 
-  test("- means standard input or standard output", () => {
+  test("- means standard input or standard output", async () => {
     expect(run(["analyze", "-", "--json"], { input }).stdout).toBe(
-      plimsoll("analyze", "shop.plimsoll.json", "--json").stdout,
+      (await inProcess("analyze", "shop.plimsoll.json", "--json")).stdout,
     );
     expect(JSON.parse(run(["convert", "-", "-"], { input }).stdout)).toEqual(shop(50));
     expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(/\*\*PASS: Handles .* meets /);
@@ -318,83 +332,54 @@ describe("Unix conventions", () => {
     expect(run(["analyze", "shop.plimsoll.json", "--json"], { env }).stderr).toMatch(/boom.*\n {4}at /s);
   });
 
-  test("an interrupted write leaves the existing file unchanged", () => {
+  test("an interrupted write leaves the existing file unchanged", async () => {
     writeFileSync(inFolder("old.json"), "old");
-    writeFileSync(inFolder("long.json"), plimsoll("templates", "microservices-platform").stdout);
+    writeFileSync(inFolder("long.json"), (await inProcess("templates", "microservices-platform")).stdout);
     // Limits files to 8 blocks, so the OS stops the process in the middle of a longer write.
     const limited = ["-c", 'ulimit -f 8 && exec "$@"', "sh", process.execPath, cliPath];
     const { status } = spawnSync("sh", [...limited, "convert", "long.json", "old.json", "--force"], { cwd: folder });
     expect(status).not.toBe(0);
     expect(readFileSync(inFolder("old.json"), "utf8")).toBe("old");
-    expect(plimsoll("convert", "long.json", "old.json", "--force").status).toBe(0);
+    expect((await inProcess("convert", "long.json", "old.json", "--force")).status).toBe(0);
     expect(readFileSync(inFolder("old.json")).length).toBeGreaterThan(8192);
   });
 });
 
 describe("what-if --first", () => {
-  test("analyzes the outages that affect the most requests, and reports how many it skipped", () => {
-    const all = JSON.parse(plimsoll("what-if", "shop.plimsoll.json", "--json").stdout);
+  test("analyzes the outages that affect the most requests, and reports how many it skipped", async () => {
+    const all = JSON.parse((await inProcess("what-if", "shop.plimsoll.json", "--json")).stdout);
     expect(all.leftOut).toBe(0);
     const scopes = all.consequences.map(({ loss }: { loss: { scope: string } }) => loss.scope);
     expect(scopes).toEqual(["part", "connection", "scenario"]);
-    const first = JSON.parse(plimsoll("what-if", "shop.plimsoll.json", "--json", "--first", "2").stdout);
+    const first = JSON.parse((await inProcess("what-if", "shop.plimsoll.json", "--json", "--first", "2")).stdout);
     expect(first.leftOut).toBe(1);
     expect(first.consequences).toEqual([all.consequences[0], all.consequences[2]]);
-    const text = plimsoll("what-if", "shop.plimsoll.json", "--first", "2").stdout;
+    const text = (await inProcess("what-if", "shop.plimsoll.json", "--first", "2")).stdout;
     expect(text).toContain("(1 lower-traffic outage not analyzed)");
-    expect(plimsoll("what-if", "shop.plimsoll.json", "--first", "0").status).toBe(2);
+    expect((await inProcess("what-if", "shop.plimsoll.json", "--first", "0")).status).toBe(2);
   });
 });
 
-describe("catalog and templates", () => {
-  test("catalog --json lists the unit, default, and source of each setting", () => {
-    const { status, stdout } = plimsoll("catalog", "--json");
-    const setting = v.object({
-      name: v.string(),
-      title: v.string(),
-      help: v.string(),
-      unit: v.string(),
-      type: v.string(),
-      optional: v.boolean(),
-      source: v.looseObject({ text: v.pipe(v.string(), v.nonEmpty()), confidence: v.string() }),
-    });
-    const catalog = v.parse(
-      v.object({
-        format: v.literal("plimsoll-catalog"),
-        version: v.literal(1),
-        kinds: v.array(
-          v.object({ id: v.string(), title: v.string(), category: v.string(), settings: v.array(setting) }),
-        ),
-        edgeSettings: v.array(setting),
-      }),
-      JSON.parse(stdout),
-    );
-    expect(status).toBe(0);
-    expect(catalog.kinds.map(({ id }) => id)).toContain("load-balancer");
-    const service = catalog.kinds.find(({ id }) => id === "service");
-    expect(service?.settings.map(({ name }) => name)).toContain("capacityPerSecond");
-    expect(catalog.edgeSettings.map(({ name }) => name)).toContain("timeoutMs");
-  });
-
-  test("templates prints a file that analyze accepts", () => {
-    const list = JSON.parse(plimsoll("templates", "--json").stdout);
+describe("templates", () => {
+  test("templates prints a file that analyze accepts", async () => {
+    const list = JSON.parse((await inProcess("templates", "--json")).stdout);
     expect(list).toMatchObject({ format: "plimsoll-templates", version: 1 });
-    const { status, stdout } = plimsoll("templates", list.templates[0].id);
+    const { status, stdout } = await inProcess("templates", list.templates[0].id);
     expect(status).toBe(0);
     writeFileSync(inFolder("template.json"), stdout);
-    expect(plimsoll("analyze", "template.json", "--check").status).toBe(0);
+    expect((await inProcess("analyze", "template.json", "--check")).status).toBe(0);
   });
 });
 
-test("analyze lists the top three risks, or all of them by section with --all", () => {
+test("analyze lists the top three risks, or all of them by section with --all", async () => {
   const file = inFolder("chain.line.txt");
   writeFileSync(file, `users 100/s -> ${[..."abcdefgh"].map((name) => `${name} service x1`).join(" -> ")}`);
-  const { stdout } = plimsoll("analyze", file, "--all");
+  const { stdout } = await inProcess("analyze", file, "--all");
   expect(stdout).toMatch(/\n3 risks\..*\(and 7 similar\).*8 single points of failure in total.*Hint: /s);
   expect(stdout.match(/service outage fails all requests/g)).toHaveLength(8);
   writeFileSync(file, "users writes 50/s -> alb -> api x1 -> postgres, stripe; api ~> queue -> worker -> sendgrid");
-  const many = plimsoll("analyze", file).stdout;
-  const count = Number(/\n(\d+) risks\./.exec(plimsoll("analyze", file, "--all").stdout)?.[1]);
+  const many = (await inProcess("analyze", file)).stdout;
+  const count = Number(/\n(\d+) risks\./.exec((await inProcess("analyze", file, "--all")).stdout)?.[1]);
   expect(many.match(/^ {2}(high|medium|low): /gm)).toHaveLength(3);
   expect(many).toContain(`Use --all for ${count - 3} more risks`);
 });

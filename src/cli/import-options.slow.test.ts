@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { runCli } from "#tests/support/run-cli.ts";
+import { runInProcess } from "#tests/support/run-in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-import-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,16 +19,16 @@ function writeProject(name: string, cpus: number): string {
 
 const [before, after] = [writeProject("before", 2), writeProject("after", 0.1)];
 
-test("convert imports a file with the .env next to it, and updates the design from a folder", () => {
+test("convert imports a file with the .env next to it, and updates the design from a folder", async () => {
   const out = join(folder, "shop.plimsoll.json");
-  const { stderr } = runCli(["convert", join(before, "compose.yaml"), out, "--rate", "100"]);
+  const { stderr } = await runInProcess(["convert", join(before, "compose.yaml"), out, "--rate", "100"]);
   expect(stderr).toMatch(
     /Imported 3 components \(1 guessed\) and 2 connections \(1 guessed\).*\n {2}Traffic reaches 2 of 2 components\n {2}Guessed: Calls from Users to api/,
   );
   const design = readFileSync(out, "utf8");
   for (const secret of ["hunter2", folder]) expect(design).not.toContain(secret);
   expect(stderr).not.toContain("hunter2");
-  expect(runCli(["convert", after, out, "--update", out, "--force"]).stderr).toContain(
+  expect((await runInProcess(["convert", after, out, "--update", out, "--force"])).stderr).toContain(
     "Changed: api (CPU limit 2 → 0.1",
   );
 });
@@ -65,22 +66,22 @@ test.each([
     /Nothing changed in production. Environment staging changed/,
   ],
   ["region", { production: 8, staging: 2, "us-prod": 1 }, 1, /us-prod changed and now fails/],
-])("compare pairs environments by name: %s", (name, replicas, status, output) => {
-  const result = runCli(["compare", original, writeOverlays(name, replicas), "--rate", "3000", "--check"]);
+])("compare pairs environments by name: %s", async (name, replicas, status, output) => {
+  const result = await runInProcess(["compare", original, writeOverlays(name, replicas), "--rate", "3000", "--check"]);
   expect(result).toMatchObject({ status, stdout: expect.stringMatching(output) });
 });
 
-test("doesn't follow a link out of the imported folder", () => {
+test("doesn't follow a link out of the imported folder", async () => {
   const project = writeOverlays("linked", { production: 8 });
   rmSync(join(project, "base"), { recursive: true });
   symlinkSync(join(original, "base"), join(project, "base"));
-  expect(runCli(["analyze", project]).stderr).toContain("isn't among the imported files");
+  expect((await runInProcess(["analyze", project])).stderr).toContain("isn't among the imported files");
 });
 
-test("reads every file of a vendored Terraform module", () => {
+test("reads every file of a vendored Terraform module", async () => {
   const project = join(folder, "vendored");
   mkdirSync(join(project, "modules/vendor/app"), { recursive: true });
   writeFileSync(join(project, "main.tf"), 'module "app" { source = "./modules/vendor/app" }');
   writeFileSync(join(project, "modules/vendor/app/servers.tf"), 'resource "aws_instance" "shop" {}');
-  expect(runCli(["analyze", project, "--rate", "1"]).stderr).toContain("Traffic reaches 1 of 1");
+  expect((await runInProcess(["analyze", project, "--rate", "1"])).stderr).toContain("Traffic reaches 1 of 1");
 });

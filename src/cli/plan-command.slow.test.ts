@@ -1,9 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import * as library from "#src/api/api.ts";
+import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import { runCli } from "#tests/support/run-cli.ts";
+import { runInProcess } from "#tests/support/run-in-process.ts";
 
 let folder = "";
 
@@ -35,11 +37,11 @@ function shop(targetMs: number, overrides: object) {
 }
 
 function plimsoll(...args: readonly string[]) {
-  return runCli(args, { cwd: folder });
+  return runInProcess(args.map((arg) => (/\.[a-z]+$/.test(arg) ? resolve(folder, arg) : arg)));
 }
 
-test("plan prints each change with its reason, and passes --check", () => {
-  const { status, stdout } = plimsoll("plan", "shop.plimsoll.json", "--check");
+test("plan prints each change with its reason, and passes --check", async () => {
+  const { status, stdout } = await plimsoll("plan", "shop.plimsoll.json", "--check");
   expect(status).toBe(0);
   // Two instances with a capacity of 200 req/s get 90 req/s each, so p99 = ln(100) / (200 − 90) s = 42 ms.
   expect(stdout).toContain("Adding 1 instance handles peak load.");
@@ -47,46 +49,46 @@ test("plan prints each change with its reason, and passes --check", () => {
     /api: 1 → 2 instances, .*\. With only 1, it would run at 90% utilization, above the 70% target\./u,
   );
   expect(stdout).toMatch(/p99 of buy \(SLO: 60\sms\) +230\sms +42\sms/u);
-  const { changes } = JSON.parse(plimsoll("plan", "shop.plimsoll.json", "--load", "2", "--json").stdout);
+  const { changes } = JSON.parse((await plimsoll("plan", "shop.plimsoll.json", "--load", "2", "--json")).stdout);
   expect(changes).toMatchObject([{ node: "api", from: 1, to: 3, because: { of: "headroom", node: "api" } }]);
 });
 
-test("plan exits with 1 for an impossible SLO only with --check, and with 2 for an invalid headroom", () => {
-  expect(plimsoll("plan", "slow.plimsoll.json").status).toBe(0);
-  const { status, stdout } = plimsoll("plan", "slow.plimsoll.json", "--check");
+test("plan exits with 1 for an impossible SLO only with --check, and with 2 for an invalid headroom", async () => {
+  expect((await plimsoll("plan", "slow.plimsoll.json")).status).toBe(0);
+  const { status, stdout } = await plimsoll("plan", "slow.plimsoll.json", "--check");
   expect(status).toBe(1);
   expect(stdout).toMatch(/even with no queueing, so more instances can't meet the 2\sms SLO/u);
-  expect(plimsoll("plan", "shop.plimsoll.json", "--headroom", "1").status).toBe(2);
+  expect((await plimsoll("plan", "shop.plimsoll.json", "--headroom", "1")).status).toBe(2);
 });
 
-test("plan --steps plans for 100× by default, and gives the same steps as the library", () => {
+test("plan --steps plans for 100× by default, and gives the same steps as the library", async () => {
   const sketch = "users 1000/s -> app -> postgres";
   writeFileSync(join(folder, "sketch.line.txt"), sketch);
-  const json = JSON.parse(plimsoll("plan", "sketch.line.txt", "--steps", "--json").stdout);
-  const design = library.readDesign(plimsoll("convert", "sketch.line.txt", "-", "--to", "json").stdout);
+  const json = JSON.parse(runCli(["plan", "sketch.line.txt", "--steps", "--json"], { cwd: folder }).stdout);
+  const design = library.readDesign((await plimsoll("convert", "sketch.line.txt", "-", "--to", "json")).stdout);
   const plan = library.plan(design, { steps: true });
   expect(json).toEqual(JSON.parse(JSON.stringify(plan)));
   expect(json).toMatchObject({ format: "plimsoll-plan", load: 100, stop: null });
   expect(plan.steps.length).toBeGreaterThan(1);
   expect([...plan.steps.map(({ fromLoad }) => fromLoad), 100]).toEqual([1, ...plan.steps.map(({ toLoad }) => toLoad)]);
-  for (const step of plan.steps) expect(library.analyze(step.design, { load: step.toLoad }).verdict.passed).toBe(true);
-  const { status, stdout } = plimsoll("plan", "sketch.line.txt", "--steps", "--check");
+  for (const step of plan.steps) expect(shownReportOf(step.design, { load: step.toLoad }).verdict.passed).toBe(true);
+  const { status, stdout } = await plimsoll("plan", "sketch.line.txt", "--steps", "--check");
   expect(status).toBe(0);
   expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
   for (const { change } of plan.steps) expect(stdout.replace(/\n */g, " ")).toContain(change.title);
 });
 
-test("plan --steps --check exits with 1 if no step can meet an SLO", () => {
-  const { status, stdout } = plimsoll("plan", "slow.plimsoll.json", "--steps", "--load", "3", "--check");
+test("plan --steps --check exits with 1 if no step can meet an SLO", async () => {
+  const { status, stdout } = await plimsoll("plan", "slow.plimsoll.json", "--steps", "--load", "3", "--check");
   expect(stdout).toContain("1. Review the latency SLO of buy");
   expect(status).toBe(1);
 });
 
-test("analyze prints intervals only if the design has ranges, including with a scenario", () => {
-  const plain = JSON.parse(plimsoll("analyze", "shop.plimsoll.json", "--json").stdout);
+test("analyze prints intervals only if the design has ranges, including with a scenario", async () => {
+  const plain = JSON.parse((await plimsoll("analyze", "shop.plimsoll.json", "--json")).stdout);
   expect(Object.hasOwn(plain, "intervals")).toBe(false);
-  const withRanges = plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout;
-  expect(plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout).toBe(withRanges);
+  const withRanges = (await plimsoll("analyze", "unsure.plimsoll.json", "--json")).stdout;
+  expect(runCli(["analyze", "unsure.plimsoll.json", "--json"], { cwd: folder }).stdout).toBe(withRanges);
   const { intervals } = JSON.parse(withRanges);
   expect(intervals).toMatchObject({ samples: 200, seed: 1, unusableSamples: 0 });
   expect(intervals.assumptions).toEqual([
@@ -97,22 +99,22 @@ test("analyze prints intervals only if the design has ranges, including with a s
   expect(load.low).toBeGreaterThan(120 / 180);
   expect(load.low).toBeLessThan(load.likely);
   expect(load.high).toBeLessThan(300 / 180);
-  const rush = JSON.parse(plimsoll("analyze", "unsure.plimsoll.json", "--json", "--scenario", "rush").stdout);
+  const rush = JSON.parse((await plimsoll("analyze", "unsure.plimsoll.json", "--json", "--scenario", "rush")).stdout);
   expect(rush.intervals.figures[0].high).toBeCloseTo(load.high / 3, 9);
-  expect(plimsoll("analyze", "unsure.plimsoll.json", "--all").stdout).toMatch(
+  expect((await plimsoll("analyze", "unsure.plimsoll.json", "--all")).stdout).toMatch(
     /Measure next: .* Narrow the range of capacityPerSecond/,
   );
 });
 
-test("report --full lists the design's own ranges", () => {
-  expect(plimsoll("report", "unsure.plimsoll.json", "--out", "unsure.md", "--full").status).toBe(0);
+test("report --full lists the design's own ranges", async () => {
+  expect((await plimsoll("report", "unsure.plimsoll.json", "--out", "unsure.md", "--full")).status).toBe(0);
   expect(readFileSync(join(folder, "unsure.md"), "utf8")).toContain("The range set in this design.");
 });
 
-test("a step names the components that grow and the machines that change, and the summary counts them", () => {
+test("a step names the components that grow and the machines that change, and the summary counts them", async () => {
   const file = join(folder, "pay.line.txt");
   writeFileSync(file, "users writes 40/s -> api x2 -> stripe\nvisitors 150/s -> site x2 on e2-small");
-  const { stdout } = plimsoll("plan", file, "--steps", "--load", "20");
+  const { stdout } = await plimsoll("plan", file, "--steps", "--load", "20");
   const text = stdout.replace(/\s+/g, " ");
   expect(text).toMatch(/with 3 changes,/);
   expect(text).toMatch(/Move Site to n2-standard-2.*As load grows, add instances to Site/);

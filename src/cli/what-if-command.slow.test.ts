@@ -1,15 +1,16 @@
 import { expect, test } from "vitest";
 import { runCli } from "#tests/support/run-cli.ts";
+import { runInProcess } from "#tests/support/run-in-process.ts";
 
 const file = "tests/stored-designs/v1-with-questions.plimsoll.json";
-const run = (line: string) => runCli(["what-if", file, ...line.split(" ")]);
+const run = (line: string) => runInProcess(["what-if", file, ...line.split(" ")]);
 
-test("--check fails only if the answer is bad", () => {
-  expect(run("--spike 1.5x --for 2h --check")).toMatchObject({
+test("--check fails only if the answer is bad", async () => {
+  expect(await run("--spike 1.5x --for 2h --check")).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("No requests fail"),
   });
-  const { status, stdout } = run("--spike 80 --for 2h --check --json");
+  const { status, stdout } = await run("--spike 80 --for 2h --check --json");
   expect(status).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     spike: { durationMs: 7_200_000 },
@@ -20,13 +21,13 @@ test("--check fails only if the answer is bad", () => {
 
 test.each(["--spike many", "--swap db=MySQL --swap db=DynamoDB", "--swap db=abacus", "--scenario pairs"])(
   "rejects %s",
-  (line) => {
-    expect(run(line)).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining("expected") });
+  async (line) => {
+    expect(await run(line)).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining("expected") });
   },
 );
 
-test("a report answers every type of saved question", () => {
-  const { stdout } = runCli(["report", file, "--full", "--out", "-"]);
+test("a report answers every type of saved question", async () => {
+  const { stdout } = await runInProcess(["report", file, "--full", "--out", "-"]);
   expect(stdout).toMatch(/### Flash sale.*### 1 instance.*### Swap.*### Next year.*### Weakest/s);
 });
 

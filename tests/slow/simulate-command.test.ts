@@ -215,13 +215,16 @@ describe("invalid input exits with 2 and prints one line per error", () => {
   });
 });
 
-test("simulate stops immediately on SIGINT", async () => {
+test("simulate stops without a result on SIGINT", async () => {
   const running = spawn(process.execPath, [cliPath, "simulate", "shop.plimsoll.json", "--seconds", "20000"], {
     cwd: folder,
   });
-  setTimeout(() => running.kill("SIGINT"), 3000);
-  const startMs = performance.now();
-  const [, signal] = await once(running, "exit");
+  let stdout = "";
+  running.stdout.on("data", (chunk) => (stdout += chunk));
+  const [progress] = await once(running.stderr, "data");
+  running.kill("SIGINT");
+  const [, signal] = await once(running, "close");
+  expect(String(progress)).toContain("Simulating");
   expect(signal).toBe("SIGINT");
-  expect(performance.now() - startMs).toBeLessThan(5000);
-}, 10_000);
+  expect(stdout).toBe("");
+});

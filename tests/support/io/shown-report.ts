@@ -1,0 +1,13 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { unwrapOrThrow } from "#src/api/design-error.ts";
+import { analysisOf } from "#src/api/results.ts";
+import type { Circumstances, Design } from "#src/api/types.ts";
+import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { withCurrentProducts } from "#src/core/inference/current-products.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+
+/** Returns the metrics and verdict of the library's `analyze`, without its ranges, questions, and verified fixes. */
+export function shownReportOf(file: Design, circumstances: Circumstances = {}): AnalysisReport {
+  const design = unwrapOrThrow(readDesignValue(file, kindDirectory));
+  return analysisOf(withCurrentProducts(design), circumstances);
+}
