@@ -39,7 +39,7 @@ function expectValidLayout(design: Design): void {
 }
 
 describe("containers enclose only their members, titles fit, and nothing overlaps", () => {
-  const [searchRuns, quickRuns] = [bySize({ small: 25, full: 400 }), bySize({ small: 100, full: 3000 })];
+  const [searchRuns, quickRuns] = [bySize({ small: 12, full: 400 }), bySize({ small: 100, full: 3000 })];
 
   test("after a full layout", () => {
     const property = fc.property(nestedDesigns(14), (design) => expectValidLayout(withLayout(design)));

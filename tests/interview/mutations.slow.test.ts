@@ -7,7 +7,7 @@ import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
-import { evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
+import { conditionsOf, evaluateCondition } from "#src/features/interview/model/evaluation/conditions.ts";
 import { evaluateTest } from "#src/features/interview/model/evaluation/evaluate-test.ts";
 import { flattenTest } from "#src/features/interview/model/questions/journey-keywords.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
@@ -36,11 +36,11 @@ test("the judge notices at least 90% of the essential connections that are remov
   let total = 0;
   for (const question of questions) {
     const [reference, spec] = [await loadReferenceDesign(question), await loadSpec(question)];
-    const unmet = (design: Design) =>
-      evaluateConditions(analyzeRequest({ design, question, spec }), question, spec).flatMap(({ id, result }) =>
-        result.holds ? [] : id,
-      );
-    const [known, uses] = [unmet(reference), usesOf(reference, spec)];
+    const intact = analyzeRequest({ design: reference, question, spec });
+    const known = conditionsOf(question, spec, intact)
+      .filter((condition) => !evaluateCondition(condition, intact).holds)
+      .map(({ id }) => id);
+    const uses = usesOf(reference, spec);
     for (const { id, source, target } of reference.edges.values()) {
       const broken = clearBrokenLinks({
         ...reference,
@@ -49,7 +49,11 @@ test("the judge notices at least 90% of the essential connections that are remov
       const left = usesOf(broken, spec);
       if (uses.every((use) => left.includes(use))) continue;
       total += 1;
-      if (unmet(broken).every((condition) => known.includes(condition)))
+      const analyzed = analyzeRequest({ design: broken, question, spec });
+      const isNoticed = conditionsOf(question, spec, analyzed).some(
+        (condition) => !known.includes(condition.id) && !evaluateCondition(condition, analyzed).holds,
+      );
+      if (!isNoticed)
         unnoticed.push(`${question.id}: ${nodeName(reference, source)} -> ${nodeName(reference, target)}`);
     }
   }

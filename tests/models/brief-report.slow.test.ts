@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 
 function sharedFields({ outages, nodes, journeys, ...others }: AnalysisReport) {
   return {
@@ -16,12 +16,11 @@ function sharedFields({ outages, nodes, journeys, ...others }: AnalysisReport) {
   };
 }
 
-test.each(templates.map((template) => [template.id, template] as const))(
+test.each(templates.map(({ id }) => id))(
   "%s: a brief report has the same risks and metrics as a full one, and its downtime range contains the exact value",
-  async (_id, template) => {
-    const read = readDesignFile(await template.load(), kindDirectory);
-    if (!read.ok) throw new Error("The template can't be read");
-    const prepared = prepareAnalysis(read.value, catalog);
+  async (id) => {
+    const design = await templateDesign(id);
+    const prepared = prepareAnalysis(design, catalog);
     if (!prepared.ok) throw new Error("The template can't be analyzed");
     const brief = fullReportAt(prepared.value, catalog, 1, { pathsOf: [], isBrief: true });
     const complete = fullReportAt(prepared.value, catalog, 1, { pathsOf: [] });

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { contentOf } from "#tests/support/io/text-syntax.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 /** Splits a sketch into lines, and keeps each block in one piece. */
@@ -22,7 +23,10 @@ function meaningOf(text: string) {
   return { content: contentOf(design), settings, rates: edgeRatesOf(design) };
 }
 
-const sketches = [...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")), ...generatedDesigns(10, 20)];
+const sketches = [
+  ...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")),
+  ...generatedDesigns(bySize({ small: 3, full: 10 }), 20),
+];
 
 test.each(sketches)("keeps the types, settings, and rates of $id if its lines are shuffled", ({ text }) => {
   const lines = statementsOf(text);

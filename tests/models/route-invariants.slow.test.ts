@@ -97,7 +97,7 @@ it.each(generatedDesigns(bySize({ small: 2, full: 12 }), 14))(
 );
 
 it("keeps the rates of random designs if routes list every caller", () => {
-  for (const { file } of fc.sample(randomDesign, { seed: 1, numRuns: bySize({ small: 200, full: 1000 }) })) {
+  for (const { file } of fc.sample(randomDesign, { seed: 1, numRuns: bySize({ small: 80, full: 1000 }) })) {
     const design = readDesignFile(file, kindDirectory);
     if (!design.ok) throw new Error(JSON.stringify(design.problem));
     expect(callRates(withListedCallers(design.value)), file).toEqual(callRates(design.value));

@@ -15,7 +15,7 @@ import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { withListedCallers } from "../support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
-import { sampleOf } from "../support/sample-size.ts";
+import { bySize, sampleOf } from "../support/sample-size.ts";
 import { applyMove, movesOf } from "./scaling/offers.ts";
 
 function variantOf(design: Design): Variant {
@@ -58,7 +58,7 @@ function withOnlyRoutes(design: Design): Design {
 /** Returns the design after each of its risks' fixes, by the fix's title. */
 function fixedDesigns({ design, analysis }: Variant): ReadonlyMap<string, Design | null> {
   return new Map(
-    fullReportAt(analysis, catalog, 1).risks.flatMap(({ fix, title }) => {
+    fullReportAt(analysis, catalog, 1, { pathsOf: [] }).risks.flatMap(({ fix, title }) => {
       if (fix === null) return [];
       const fixed = applyEdit(design, { edit: fix.edit, kinds });
       return [[`${title}: ${fix.title}`, fixed.ok ? fixed.value : null] as const];
@@ -77,7 +77,7 @@ const templateIds = new Set([
 
 describe.each([
   ...realisticDesigns,
-  ...generatedDesigns(3),
+  ...generatedDesigns(bySize({ small: 1, full: 3 })),
   ...[...templateIds].map((id) => ({ id: `template ${id}`, open: () => templateDesign(id) })),
 ])("$id, with and without routes", ({ open }) => {
   const versions = once(async () => {
@@ -103,9 +103,13 @@ describe.each([
     const { plain, routed } = await versions();
     const moves = movesOf(plain.design);
     expect.soft(movesOf(routed.design)).toEqual(moves);
+    const plainContext = new RemedyContext(plain);
+    const routedContext = new RemedyContext(routed);
     for (const move of moves) {
-      const changed = applyMove(routed.design, move);
-      expect.soft(metricsOf(changed), JSON.stringify(move)).toEqual(metricsOf(applyMove(plain.design, move)));
+      const changed = applyMove(routed.design, move, routedContext);
+      expect
+        .soft(metricsOf(changed), JSON.stringify(move))
+        .toEqual(metricsOf(applyMove(plain.design, move, plainContext)));
       if (changed !== null) expect(readDesignFile(printDesignFile(changed), kinds).ok).toBe(true);
     }
   });

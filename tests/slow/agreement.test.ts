@@ -7,7 +7,6 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { peakToMeanRatio } from "#src/core/compile/peak-rates.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design, DesignNode, ScenarioEffect, Settings } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { descending, indexById, runToEnd, sumBy } from "#src/core/util/collections.ts";
@@ -17,7 +16,7 @@ import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { templates } from "#src/io/templates/templates.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { bySize, sampleOf } from "../support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
@@ -36,11 +35,6 @@ function solveAtPeak(design: Design): SolvedState {
     return arrivals?.pattern === "daily" ? { ...flat, ratePerSecond } : journey;
   });
   return solve({ ...design, journeys: indexById(journeys) });
-}
-
-async function templateDesign(id: string): Promise<Design> {
-  const read = readDesignFile((await itemById(templates, id)?.load()) ?? "", kindDirectory);
-  return read.ok ? read.value : expect.unreachable(`${id} didn't open`);
 }
 
 const cases = [

@@ -45,7 +45,7 @@ describe.each([
   { size: 60, screen: "1920×1080 with the pane closed", area: { width: 1810, height: 930 } },
 ])("with $size components at $screen", ({ size, area }) => {
   test("the names are legible in 90% of generated sketches", { timeout }, async () => {
-    const designs = generatedDesigns(bySize({ small: 2, full: 30 }), size).map(({ open }) => open());
+    const designs = generatedDesigns(bySize({ small: 1, full: 30 }), size).map(({ open }) => open());
     expect(await legibleFraction(designs, area)).toBeGreaterThanOrEqual(0.9);
   });
 

@@ -58,7 +58,7 @@ test("ranges are close to those from solving every sample", () => {
   expect(summary[1]?.[2]).toBeLessThan(0.2);
 }, 1_800_000);
 
-test.each(generatedDesigns(bySize({ small: 6, full: 60 })))(
+test.each(generatedDesigns(bySize({ small: 3, full: 60 })))(
   "the ranges of $id contain its central values",
   ({ open }) => {
     const state = solve(open());

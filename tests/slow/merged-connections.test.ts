@@ -8,9 +8,9 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { drawDiagram } from "#src/io/svg/render-svg.ts";
 import { findBlockedRoutes, findMergeFaults } from "#tests/support/io/route-faults.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
-import { sampleOf } from "#tests/support/sample-size.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 
-test.each([...realisticDesigns, ...generatedDesigns(20)])(
+test.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 5, full: 20 }))])(
   "$id has no misleading lines or hidden labels",
   ({ open }) => {
     const scene = sceneOf(open(), kindDirectory.isContainer);

@@ -10,6 +10,7 @@ import { readSvgSize } from "#src/io/image-size.ts";
 import { textArea } from "#src/io/report/page-layout.ts";
 import { sequenceBlocks } from "#src/io/report/sections/sequences.ts";
 import { drawSequence } from "#src/io/svg/sequence/draw-sequence.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 
 const overlap = (a: Box, b: Box): boolean =>
@@ -33,58 +34,61 @@ function misplaced({ participants, rows, frames, response, after, note, latencyX
   );
 }
 
-describe.each([...realisticDesigns, ...generatedDesigns(5)])("sequence diagrams of $id", ({ open }) => {
-  const report = once(() => analysisOf(open(), {}, { withFlows: true }));
-  const sequences = once(() => report().journeys.flatMap(({ flow }) => flow?.sequence ?? []));
+describe.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 2, full: 5 }))])(
+  "sequence diagrams of $id",
+  ({ open }) => {
+    const report = once(() => analysisOf(open(), {}, { withFlows: true }));
+    const sequences = once(() => report().journeys.flatMap(({ flow }) => flow?.sequence ?? []));
 
-  it("have no overlaps, and rows that add up to the mean", () => {
-    expect(sequences()).not.toEqual([]);
-    for (const sequence of sequences()) {
-      const { rows } = layoutSequence(open(), sequence, { showMetrics: true, showAsyncCalls: true });
-      const expanded = new Set(rows.flatMap(({ chips }) => chips.flatMap(({ toggle }) => toggle ?? [])));
-      for (const options of [
-        { showAsyncCalls: true },
-        { width: 400, isEditable: true },
-        { width: 1000, expanded },
-        { maxDepth: 2 },
-      ]) {
-        const layout = layoutSequence(open(), sequence, { showMetrics: true, ...options });
-        expect(misplaced(layout)).toEqual([]);
-        if (sequence.meanMs === null || layout.response === null) continue;
-        const shownMs = sumBy(layout.rows, ({ latency }) => (latency?.isInTotal ? toNumber(latency.text) : 0));
-        expect(shownMs).toBeCloseTo(toNumber(layout.total), 6);
-        expect(shownMs).toBeCloseTo(sequence.meanMs, sequence.meanMs < 1000 ? 1 : 0);
-      }
-    }
-  });
-
-  it("use the overload color only for overloads", () => {
-    for (const sequence of sequences().filter(({ items }) => items.length > 0))
-      for (const demandUtilization of [0.5, 2]) {
-        const nodes = report().nodes.map((node) => ({ ...node, demandUtilization }));
-        const layout = layoutSequence(open(), sequence, { showMetrics: true, nodes });
-        const { body } = drawSequence(open(), layout, { theme: "light" });
-        expect(body.includes(palettes.light.overText)).toBe(demandUtilization > 1);
-      }
-  });
-
-  it("fit a page at a legible size, with the slowest call in the summary and every call in the full report", () => {
-    for (const sequence of sequences()) {
-      const imagesOf = (height: number | null) =>
-        sequenceBlocks({ design: open(), report: report() }, sequence, height, []).flatMap((block) =>
-          block.type === "chart" ? block.image : [],
-        );
-      for (const limit of [270, null])
-        for (const { svg, height } of imagesOf(limit)) {
-          expect(height).toBeLessThanOrEqual(limit ?? textArea.height);
-          expect((sequenceFonts.chip.size * textArea.width) / readSvgSize(svg).width).toBeGreaterThanOrEqual(7);
+    it("have no overlaps, and rows that add up to the mean", () => {
+      expect(sequences()).not.toEqual([]);
+      for (const sequence of sequences()) {
+        const { rows } = layoutSequence(open(), sequence, { showMetrics: true, showAsyncCalls: true });
+        const expanded = new Set(rows.flatMap(({ chips }) => chips.flatMap(({ toggle }) => toggle ?? [])));
+        for (const options of [
+          { showAsyncCalls: true },
+          { width: 400, isEditable: true },
+          { width: 1000, expanded },
+          { maxDepth: 2 },
+        ]) {
+          const layout = layoutSequence(open(), sequence, { showMetrics: true, ...options });
+          expect(misplaced(layout)).toEqual([]);
+          if (sequence.meanMs === null || layout.response === null) continue;
+          const shownMs = sumBy(layout.rows, ({ latency }) => (latency?.isInTotal ? toNumber(latency.text) : 0));
+          expect(shownMs).toBeCloseTo(toNumber(layout.total), 6);
+          expect(shownMs).toBeCloseTo(sequence.meanMs, sequence.meanMs < 1000 ? 1 : 0);
         }
-      const { rows } = layoutSequence(open(), sequence, { showMetrics: true, showAsyncCalls: true });
-      const slowest = rows.find(({ latency }) => latency?.isSlowest);
-      if (slowest !== undefined) expect(imagesOf(270)[0]?.svg).toContain(`Step ${slowest.number}:`);
-      expect(imagesOf(null).flatMap(({ svg }) => svg.match(/Step [\d.–]+:/g) ?? [])).toEqual(
-        rows.map(({ number }) => `Step ${number}:`),
-      );
-    }
-  });
-});
+      }
+    });
+
+    it("use the overload color only for overloads", () => {
+      for (const sequence of sequences().filter(({ items }) => items.length > 0))
+        for (const demandUtilization of [0.5, 2]) {
+          const nodes = report().nodes.map((node) => ({ ...node, demandUtilization }));
+          const layout = layoutSequence(open(), sequence, { showMetrics: true, nodes });
+          const { body } = drawSequence(open(), layout, { theme: "light" });
+          expect(body.includes(palettes.light.overText)).toBe(demandUtilization > 1);
+        }
+    });
+
+    it("fit a page at a legible size, with the slowest call in the summary and every call in the full report", () => {
+      for (const sequence of sequences()) {
+        const imagesOf = (height: number | null) =>
+          sequenceBlocks({ design: open(), report: report() }, sequence, height, []).flatMap((block) =>
+            block.type === "chart" ? block.image : [],
+          );
+        for (const limit of [270, null])
+          for (const { svg, height } of imagesOf(limit)) {
+            expect(height).toBeLessThanOrEqual(limit ?? textArea.height);
+            expect((sequenceFonts.chip.size * textArea.width) / readSvgSize(svg).width).toBeGreaterThanOrEqual(7);
+          }
+        const { rows } = layoutSequence(open(), sequence, { showMetrics: true, showAsyncCalls: true });
+        const slowest = rows.find(({ latency }) => latency?.isSlowest);
+        if (slowest !== undefined) expect(imagesOf(270)[0]?.svg).toContain(`Step ${slowest.number}:`);
+        expect(imagesOf(null).flatMap(({ svg }) => svg.match(/Step [\d.–]+:/g) ?? [])).toEqual(
+          rows.map(({ number }) => `Step ${number}:`),
+        );
+      }
+    });
+  },
+);

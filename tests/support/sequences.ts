@@ -6,6 +6,7 @@ import { routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "./io/sample-designs.ts";
 import { withRandomRoutes } from "./realistic/random-routes.ts";
@@ -30,13 +31,13 @@ export function formatItems(items: readonly SequenceItem[], nameOf = ({ target }
 }
 
 /** Returns templates, realistic designs, and generated sketches, each also with random routes. */
-export async function sequenceTestDesigns(): Promise<readonly Design[]> {
+export const sequenceTestDesigns = once(async (): Promise<readonly Design[]> => {
   const designs = [
     ...(await Promise.all(sampleOf(templates, 3).map(({ id }) => templateDesign(id)))),
     ...sampleOf([...realisticDesigns, ...generatedDesigns(9)], 3).map(({ open }) => open()),
   ];
   return designs.flatMap((design, seed) => [design, withRandomRoutes(design, seed)]);
-}
+});
 
 export function sequenceOf(design: Design, journeyId = [...design.journeys.keys()][0] ?? ""): JourneySequence {
   const sequence = traceSequence(design, catalog, journeyId);

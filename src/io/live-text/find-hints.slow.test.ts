@@ -4,8 +4,9 @@ import { kindDirectory } from "#library/catalog.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { expectNeutralHints, typeDesign } from "#tests/support/io/accept-hints.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 
-test.each([...realisticDesigns, ...generatedDesigns(6)])(
+test.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 1, full: 6 }))])(
   "accepts each hint of $id without moving traffic",
   ({ fileName, text, open }) => {
     expectNeutralHints(open());

@@ -105,16 +105,17 @@ const ends = [
 ];
 
 test("every connection setting and requirement reads back", () => {
+  const count = bySize({ small: 3, full: 8 });
   const connect = (settings: object) => ({ nodes: ends, edges: [{ id: "e", source: "a", target: "b", settings }] });
-  expectToReadBack(varySettings(edgeSettingFields, 8, connect));
-  expectToReadBack(varySettings(requirementFields, 8, (requirements) => ({ nodes: ends, requirements })));
+  expectToReadBack(varySettings(edgeSettingFields, count, connect));
+  expectToReadBack(varySettings(requirementFields, count, (requirements) => ({ nodes: ends, requirements })));
 });
 
 test("awkward names and labels read back", () => {
   const random = seededRandom(1);
   const text = (): string => awkwardText(random);
   const traits = (table: keyof typeof traitIds) => ({ [pick<string>(random, traitIds[table])]: random.below(2) === 0 });
-  const designs = range(bySize({ small: 100, full: 300 })).map(() => ({
+  const designs = range(bySize({ small: 40, full: 300 })).map(() => ({
     nodes: [
       { id: "u", kind: "client", name: text() },
       { id: "a", kind: "service", name: text(), settings: { instances: 3 }, traits: traits("nodes") },

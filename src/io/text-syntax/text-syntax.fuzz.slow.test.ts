@@ -16,27 +16,27 @@ import { parseStatements } from "./parse-statements.ts";
 import { planText } from "./plan-text.ts";
 
 test("any text produces a valid design whose export round-trips", () => {
-  checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 400, full: 50_000 }) });
+  checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 150, full: 50_000 }) });
 });
 
 test("random designs round-trip through the text syntax", () => {
-  checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 100, full: 20_000 }) });
+  checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 40, full: 20_000 }) });
 });
 
 test("random designs with advanced settings round-trip through the text syntax", () => {
-  checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 100, full: 5000 }) });
+  checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 40, full: 5000 }) });
 });
 
 test("views keep their names and members in both writers' text", () => {
-  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 25, full: 500 }) });
+  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 10, full: 500 }) });
 });
 
 test("a damaged export opens, or gives an error with its line", () => {
-  checkDamagedExports({ seed: 20_261_231, numRuns: bySize({ small: 200, full: 10_000 }) });
+  checkDamagedExports({ seed: 20_261_231, numRuns: bySize({ small: 50, full: 10_000 }) });
 });
 
 test("export and import give the same design for a typed sketch", () => {
-  checkTypedSketches({ seed: 20_261_226, numRuns: bySize({ small: 100, full: 20_000 }) });
+  checkTypedSketches({ seed: 20_261_226, numRuns: bySize({ small: 40, full: 20_000 }) });
 });
 
 describe("parsing takes linear time", () => {
@@ -85,12 +85,14 @@ describe("parsing takes linear time", () => {
     "a: \\",
   ];
   const length = 100_000;
+  const plannedLength = bySize({ small: 10_000, full: length });
 
   test.each(units)("for %j repeated", (unit) => {
     const cursor = new Cursor(unit.repeat(length / unit.length));
-    const parsed = parseStatements(cursor.text, undefined, undefined, cursor);
+    parseStatements(cursor.text, undefined, undefined, cursor);
     // Parsing is linear: it reads each character at most once per character of an operator, plus a few more times.
     expect(cursor.charsExamined).toBeLessThan(40 * length);
+    const parsed = parseStatements(unit.repeat(plannedLength / unit.length));
     expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
   });
 

@@ -1,5 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { limits } from "#src/server/rooms/limits.mjs";
+import { bySize } from "#tests/support/sample-size.ts";
 import { createRawRoom, type RelayTestOptions, requestOutcome } from "./raw-relay-client.ts";
 
 export const eventually = <Value>(check: () => Value | Promise<Value>) =>
@@ -160,6 +161,7 @@ export function defineRelayTests(start: (options?: RelayTestOptions) => Promise<
   });
 
   it("expires a room after its last member leaves, and only then frees its slot", async () => {
+    const roomMs = bySize({ small: 2000, full: 4000 });
     const {
       here: portA,
       there: portB,
@@ -168,9 +170,9 @@ export function defineRelayTests(start: (options?: RelayTestOptions) => Promise<
       guest,
       goesOn: expectRoomWorks,
     } = await roomOfTwo({
-      limits: { roomMs: 4000, beatMs: 20, rooms: 1 },
+      limits: { roomMs, beatMs: 20, rooms: 1 },
     });
-    await new Promise((resolve) => setTimeout(resolve, 4200));
+    await new Promise((resolve) => setTimeout(resolve, roomMs + 200));
     await expectRoomWorks();
     const next = createRawRoom();
     expect(await next.open(portB)).toBe("503 busy");

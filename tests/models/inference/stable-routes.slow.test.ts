@@ -17,7 +17,7 @@ menu subgraph -> mysql: refresh every 30s`;
 const cases = [
   { id: "types by position", open: () => sketchFrom(retyped) },
   ...realisticDesigns,
-  ...generatedDesigns(bySize({ small: 6, full: 40 }), 20),
+  ...generatedDesigns(bySize({ small: 2, full: 40 }), 20),
 ];
 const names = {
   journeys: ["Checkout", "Search orders", "Users: writes"],

@@ -1,5 +1,8 @@
 import { readFileSync } from "node:fs";
-import { analyze, readDesign, simulate } from "#src/api/api.ts";
+import { readDesign, simulate } from "#src/api/api.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import measurements from "./measurements.json";
 
 export interface MeasuredCase {
@@ -31,12 +34,15 @@ const RELATIVE_TOLERANCE = 0.15;
 const ROUNDING_TOLERANCE = 1e-9;
 const SCENARIO_RUNS = 32;
 
+/** Some cases measure the same design. */
+const reportsByDesign = new Map<string, AnalysisReport>();
+
 export async function compareCase(measuredCase: MeasuredCase): Promise<MetricComparison[]> {
   const { id, design: name = id, scenario } = measuredCase;
   const design = readDesign(readFileSync(new URL(`designs/${name}.plimsoll.json`, import.meta.url), "utf8"));
   const output =
     scenario === undefined
-      ? analyze(design)
+      ? getOrCreate(reportsByDesign, name, () => shownReportOf(design))
       : await simulate(design, { scenario: scenario.id, seconds: scenario.seconds, replications: SCENARIO_RUNS });
   return compareMetrics(measuredCase, (path) => readMetric(output, path));
 }

@@ -6,9 +6,9 @@ import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 
 function stateOf(design: Design, load: number) {
@@ -31,11 +31,10 @@ it("lowers downtime, utilization, or errors with every fix offered for a proven 
   let checked = 0;
   const sample = sampleOf(templates, 3);
   for (const template of sample) {
-    const read = readDesignFile(await template.load(), kindDirectory);
-    if (!read.ok) throw new Error(template.id);
-    const prepared = prepareAnalysis(read.value, catalog);
+    const design = await templateDesign(template.id);
+    const prepared = prepareAnalysis(design, catalog);
     const load = 1.15 * ((prepared.ok ? prepared.value.breaksFirst[0]?.load : undefined) ?? 1);
-    const state = stateOf(read.value, load);
+    const state = stateOf(design, load);
     const proven = state.report.risks.filter(({ waitsForReview }) => !waitsForReview);
     const offered = offeredFixes({ ...state, report: { ...state.report, risks: proven } });
     for (const risk of proven) {

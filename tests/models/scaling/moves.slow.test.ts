@@ -5,13 +5,13 @@ import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { entryOf, storesReachedFrom } from "#src/core/remedies/data-access.ts";
 import { isRemedy } from "#src/core/remedies/remedy.ts";
 import { fixOf } from "#src/core/remedies/remedy-fix.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { applyMove, contextOf, type Move, movesOf, offerOf } from "./offers.ts";
@@ -89,7 +89,7 @@ const sketches = [
 ];
 
 test.each(sampleOf(templates, 24))("each move in $id is valid and relieves only its component", async (template) => {
-  const design = unwrap(readDesignFile(await template.load(), kindDirectory));
+  const design = await templateDesign(template.id);
   for (const move of movesOf(design)) checkMove(design, move);
 });
 

@@ -48,8 +48,8 @@ export function offerOf(context: RemedyContext, { type, node: id }: Move): Offer
   }[type]();
 }
 
-export function applyMove(design: Design, move: Move): Design | null {
-  const offer = offerOf(contextOf(design), move);
+export function applyMove(design: Design, move: Move, context: RemedyContext = contextOf(design)): Design | null {
+  const offer = offerOf(context, move);
   return isRemedy(offer) ? pinGuesses(offer.apply(design)) : null;
 }
 

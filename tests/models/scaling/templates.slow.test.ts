@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { analyze, plan, readDesign, simulate } from "#src/api/api.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { plan, readDesign, simulate } from "#src/api/api.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 
 async function stepsOf(id: string) {
@@ -25,7 +25,7 @@ test.each(sampleOf(templates, 17).map(({ id }) => id))(
     for (const { design, fromLoad, toLoad, monthlyCost } of steps.slice(notices.length)) {
       expect(fromLoad).toBe(load);
       load = toLoad;
-      const { verdict, cost } = analyze(readDesign(JSON.stringify(design)), { load });
+      const { verdict, cost } = shownReportOf(readDesign(JSON.stringify(design)), { load });
       expect(verdict.slos.filter((slo) => !slo.met && !("journey" in slo && isWaived(slo.journey)))).toEqual([]);
       expect(verdict.passed || notices.length > 0).toBe(true);
       expect(verdict.overloaded).toBe(false);
@@ -54,7 +54,7 @@ test.each(bySize({ small: simulated.slice(1, 2), full: simulated }))(
   async (id) => {
     const { design, toLoad, change } = (await stepsOf(id)).at(-1) ?? expect.unreachable();
     expect(change.type).toBe("architecture");
-    const predicted = (analyze(design, { load: toLoad }) as unknown as AnalysisReport).journeys;
+    const predicted = shownReportOf(design, { load: toLoad }).journeys;
     // A p99 needs 10,000 successful requests. A journey that's mostly rejected by design is checked by its error rate.
     const served = predicted.filter(({ errorRate }) => (errorRate ?? 0) < 0.5);
     const lowestRate = Math.min(...served.map(({ completedPerSecond }) => completedPerSecond ?? 0));

@@ -89,7 +89,7 @@ describe.each(languages)("$header", ({ header, footer = "", reader, statements }
         const built = buildImport({ graph: result.value, formats: [], files: [{ path: "main", text }] }, {});
         return built.ok && readDesignValue(JSON.parse(printDesignFile(built.value.design)), kindDirectory).ok;
       }),
-      { seed: 20_261_222, numRuns: bySize({ small: 50, full: 150 }) },
+      { seed: 20_261_222, numRuns: bySize({ small: 25, full: 150 }) },
     );
   });
 

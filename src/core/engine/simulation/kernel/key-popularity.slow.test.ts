@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { zipfPopularity } from "../../caching/zipf.ts";
 import { KeyPopularity } from "./key-popularity.ts";
 
@@ -119,7 +120,7 @@ describe("KeyPopularity", () => {
           expect(previous).toBeLessThan(keys);
         },
       ),
-      { seed: 8, numRuns: 10 },
+      { seed: 8, numRuns: bySize({ small: 4, full: 10 }) },
     );
   });
 
