@@ -48,12 +48,8 @@ const licenses = "third-party-licences.md";
 
 const allTests = ["{src,component-library,scripts,tests}/**/*.test.{ts,tsx}"];
 const slowTests = ["tests/slow/**/*.test.ts", "{src,component-library,scripts,tests}/**/*.slow.test.ts"];
-/** Long statistical comparisons of the solvers. Only `npm run prove` runs them, unless a filter names one. */
-const fullSizeOnlyTests = [
-  "tests/slow/{random-designs-*,random-simulations,sampled-availability,simulation-{coverage,tables}}.test.ts",
-  "tests/slow/two-solvers-templates.test.ts",
-  "tests/models/{timeline/other-solvers,simulation/time-to-collapse}.slow.test.ts",
-];
+/** More seeds for a test that CI runs. Only `npm run prove` runs them, unless a filter names the file. */
+const fullSizeOnlyTests = ["tests/slow/random-designs-second-half.test.ts"];
 const excludedByTier: Record<string, string[]> = { fast: slowTests, slow: fullSizeOnlyTests };
 const testsByTier: Record<string, string[]> = { slow: slowTests, bench: ["tests/bench/*.bench.ts"] };
 /** The test and benchmark scripts set "fast", "slow", or "bench". Without it, all tests run. */

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
@@ -15,8 +16,8 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
-import { runCli } from "../support/run-cli.ts";
-import { bySize, isFullSize } from "../support/sample-size.ts";
+import { cliPath } from "../support/run-cli.ts";
+import { bySize, sampleOf } from "../support/sample-size.ts";
 
 /**
  * Every service is one server with exponential service times, so fixed-rate designs have exact solutions (Jackson
@@ -160,20 +161,27 @@ test("stops a simulation whose calls in progress would exhaust the memory", () =
   }).toThrow(TooManyVisits);
 });
 
-if (isFullSize) {
-  describe.each([
-    ["a chain", chain(limits.nodes - 1)],
-    ["nested boundaries", nesting(limits.nodes - 2)],
-  ])("%s at the component limit", (_, input) => {
-    const formats = ["svg", "html", "line.txt", "mmd", "drawio", "excalidraw", "dsl", "compose.yaml"];
-    test.each([
-      "analyze - --json",
-      "simulate - --seconds 1 --replications 2",
-      ...formats.map((format) => `convert - - --to ${format}`),
-    ])("%s doesn't overflow the stack", (line) => {
-      const { status, stderr } = runCli(line.split(" "), { input });
-      // The simulator and the Mermaid export have their own size limits.
-      expect(/simulate|mmd/.test(line) ? [0, 2] : [0], stderr).toContain(status);
+// The small size scales down both the design and V8's default stack of 984 KB.
+const scale = bySize({ small: 0.1, full: 1 });
+const stackFlag = `--stack-size=${Math.round(984 * scale)}`;
+
+describe.each([
+  ["a chain", chain(scale * limits.nodes - 1)],
+  ["nested boundaries", nesting(scale * limits.nodes - 2)],
+])("%s at the component limit", (_, input) => {
+  const formats = ["svg", "html", "line.txt", "mmd", "drawio", "excalidraw", "dsl", "compose.yaml"];
+  const lines = [
+    "analyze - --json",
+    "simulate - --seconds 1 --replications 2",
+    ...formats.map((format) => `convert - - --to ${format}`),
+  ];
+  test.each(sampleOf(lines, 5))("%s doesn't overflow the stack", (line) => {
+    const { status, stderr } = spawnSync(process.execPath, [stackFlag, cliPath, ...line.split(" ")], {
+      input,
+      encoding: "utf8",
+      stdio: ["pipe", "ignore", "pipe"],
     });
+    // The simulator and the Mermaid export have their own size limits.
+    expect(/simulate|mmd/.test(line) ? [0, 2] : [0], stderr).toContain(status);
   });
-}
+});

@@ -5,10 +5,10 @@ import { compileDesign } from "#src/core/compile/compile-design.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
-import { bySize } from "#tests/support/sample-size.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sampleUnavailability } from "./sample-availability.ts";
 
-const designs = [...realisticDesigns, ...generatedDesigns(bySize({ small: 10, full: 100 }))];
+const designs = [...sampleOf(realisticDesigns, 6), ...generatedDesigns(bySize({ small: 1, full: 100 }))];
 const samples = 40_000;
 /** With about 700 comparisons at full size, a correct result exceeds this in one of 200 runs. */
 const standardErrors = 4.5;

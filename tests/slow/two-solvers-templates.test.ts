@@ -9,7 +9,7 @@ const TIMEOUT_MS = 120_000;
 
 describe("templates other than lessons, which have their own tests", () => {
   const systems = templates.filter(({ group }) => group !== lessonGroup);
-  test.each(sampleOf(systems, 3).map((template) => [template.id, template] as const))(
+  test.each(sampleOf(systems, 12).map((template) => [template.id, template] as const))(
     "%s: both solvers agree",
     async (_id, template) => {
       const comparisons = solveTemplate(await template.load(), EVENTS);

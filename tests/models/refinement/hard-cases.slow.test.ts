@@ -45,8 +45,9 @@ function describeMisses(errors: readonly MetricError[]): string {
   return `${misses.length}, by up to ${formatErrorPercent(worstErrorPercent)} (${worstCase})`;
 }
 
-function measureRows(): readonly AccuracyRow[] {
-  const rows = Object.entries(groups).map(([id, [model, cause]]): AccuracyRow => {
+function measureRows(ids: readonly string[] = Object.keys(groups)): readonly AccuracyRow[] {
+  const measured = Object.entries(groups).filter(([id]) => ids.includes(id));
+  const rows = measured.map(([id, [model, cause]]): AccuracyRow => {
     const results = cases.filter(({ group }) => group === id).map((each) => each.results());
     const [before, after] = [results.flatMap((each) => each.before), results.flatMap((each) => each.after)];
     const simulated = results.filter(({ refined }) =>
@@ -74,5 +75,11 @@ if (isFullSize) {
         new URL("../../../src/core/metrics/accuracy/hard-cases.json", import.meta.url),
         JSON.stringify(rows, null, 2),
       );
+  });
+} else {
+  test("the model accuracy page matches the hard cases that need no simulation", () => {
+    const rows = measureRows(["p", "r"]);
+    expect(rows).toHaveLength(2);
+    expect(hardCaseAccuracy.rows).toEqual(expect.arrayContaining([...rows]));
   });
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { catalog } from "#library/catalog.ts";
 import { analysisJson } from "#src/api/analysis-json.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
@@ -7,13 +7,13 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { applyRefinement, computeRefinement } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";
-import { isFullSize, sampleOf } from "../../support/sample-size.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { sampleOf } from "../../support/sample-size.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 import { client, type DesignText, designOf, named, present, reportOf, serves } from "../design-reports.ts";
 import { findReportViolations, sequentialViolations } from "../report-invariants.ts";
@@ -132,18 +132,15 @@ test.each([
 });
 
 // This uses the whole event budget.
-if (isFullSize) {
-  test("keeps the analytic result if the interval is too wide", () => {
-    expect(forceRefinement(oneServerDesign(98.5))).toBeNull();
-  });
-}
+test("keeps the analytic result if the interval is too wide", () => {
+  expect(forceRefinement(oneServerDesign(98.5))).toBeNull();
+});
 
 test.each(sampleOf(templates, 6))(
   "the $id template has no journey that needs simulation at peak load",
   async (template) => {
-    const design = readDesignFile(await template.load(), kindDirectory);
-    const analysis = design.ok ? prepareAnalysis(design.value, catalog) : null;
-    expect(analysis?.ok && findModelGaps(analysis.value, 1).filter((gap) => !gap.isBackgroundDelay)).toEqual([]);
+    const analysis = prepareAnalysis(await templateDesign(template.id), catalog);
+    expect(analysis.ok && findModelGaps(analysis.value, 1).filter((gap) => !gap.isBackgroundDelay)).toEqual([]);
   },
 );
 

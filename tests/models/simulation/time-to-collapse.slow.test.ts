@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { analyze, readDesign } from "#src/api/api.ts";
+import { readDesign } from "#src/api/api.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
+import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import { bySize } from "../../support/sample-size.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "../design-reports.ts";
 import { type RetriedService, retriedService, simulateRuns } from "./collapse-designs.ts";
@@ -68,7 +69,7 @@ describe("the time to collapse", () => {
     ["nginx-retry", [285, 12, 12, 44, 18, 179, 44, null, null, null, 120, null, null]],
   ])("matches the real runs of %s", (id, times) => {
     const file = new URL(`../real-software/designs/${id}.plimsoll.json`, import.meta.url);
-    const predicted = present(analyze(readDesign(readFileSync(file, "utf8"))).verdict.collapse?.meanSeconds);
+    const predicted = present(shownReportOf(readDesign(readFileSync(file, "utf8"))).verdict.collapse?.meanSeconds);
     const measured = times.reduce<number>((sum, time) => sum + (time ?? 360), 0) / times.filter(Boolean).length;
     expect(Math.abs(Math.log(predicted / measured))).toBeLessThan(Math.log(FACTOR));
   });

@@ -6,7 +6,7 @@ import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { realisticDesigns } from "../../support/realistic/realistic-designs.ts";
-import { sampleOf } from "../../support/sample-size.ts";
+import { bySize, sampleOf } from "../../support/sample-size.ts";
 import { solve } from "../../support/solved-state.ts";
 import { type DesignText, designOf } from "../design-reports.ts";
 import { oneService, pipeline, serves, spike, timed, twoServices } from "./timeline-designs.ts";
@@ -128,7 +128,8 @@ const realisticSpikes = [
   ["video-doorbell", 16, 12],
 ] as const;
 
-test.each(sampleOf(realisticSpikes, 4))(
+// These take about 20 s each, and combine the mechanisms that the cases above check at every size.
+test.each(bySize({ small: [], full: [...realisticSpikes] }))(
   "agrees with the simulator on %s at %d×",
   async (name, multiple, replications) => {
     for (const { open } of realisticDesigns.filter(({ id }) => id === name))
