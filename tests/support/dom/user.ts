@@ -43,12 +43,12 @@ export async function choose(name: Name, option: string): Promise<void> {
   await userEvent.selectOptions(await find("combobox", name), option);
 }
 
-export function pressUndo(): Promise<void> {
-  return userEvent.keyboard("{Control>}z{/Control}");
+export async function pressUndo(): Promise<void> {
+  await userEvent.keyboard("{Control>}z{/Control}");
 }
 
-export function expectText(element: HTMLElement, text: Name): Promise<void> {
-  return waitFor(() => expect(element).toHaveTextContent(text));
+export async function expectText(element: HTMLElement, text: Name): Promise<void> {
+  await waitFor(() => expect(element).toHaveTextContent(text));
 }
 
 /** Returns a section of the open tab or page, and expands it if it's collapsed. */
