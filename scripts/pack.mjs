@@ -4,7 +4,6 @@ import "./lib/node-version.mjs";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { ensureInstalled } from "./install.mjs";
-import { buildInto } from "./lib/build-into.mjs";
 import { buildForNode } from "./lib/bundle.mjs";
 import { root } from "./lib/processes.mjs";
 
@@ -15,6 +14,8 @@ if (["install", "ci"].includes(command) && relative(root, from) === "" && isGlob
 await ensureInstalled({ quiet: true });
 const folder = join(root, "dist/node");
 const licenses = "third-party-licences.md";
+// Vite can load only after the install.
+const { build } = await import("vite");
 
 rmSync(folder, { recursive: true, force: true });
 const entries = { plimsoll: "src/cli/main.ts", api: "src/api/api.ts" };
@@ -24,5 +25,9 @@ const declarations = ["types", "result-types", "likely-types", "calibration-type
 );
 writeFileSync(join(folder, "api.d.ts"), declarations.join("\n").replace(/^(?:import|export) type [{*][^;]*;\n/gm, ""));
 
-// CI has already built the editor, so its package test copies that build into place.
-if (process.env["PLIMSOLL_KEEP_EDITOR_BUILD"] !== "1") process.exitCode = await buildInto(join(root, "dist/editor"));
+await build({
+  configFile: join(root, "vite.config.ts"),
+  root: join(root, "src"),
+  logLevel: "warn",
+  build: { outDir: join(root, "dist/editor") },
+});

@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, posix, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -88,25 +88,10 @@ async function checkComposeToPdf(cwd: string): Promise<void> {
   for (const expected of [/storefront/, /orders/, /120\sreq\/s/]) expect(text).toMatch(expected);
 }
 
-/** Makes `npm pack` use the e2e tests' build of the editor, if there is one. The full size always builds its own. */
-function reuseEditorBuild(): void {
-  const build = process.env["PLIMSOLL_E2E_FOLDER"];
-  if (!build || isFullSize) return;
-  const source = resolve(root, build);
-  const target = join(root, "dist/editor");
-  env["PLIMSOLL_KEEP_EDITOR_BUILD"] = "1";
-  if (source === target) return;
-  rmSync(target, { recursive: true, force: true });
-  // An earlier `npm pack` leaves the CLI in dist/node.
-  const names = readdirSync(source).filter((name) => name !== "node");
-  for (const name of names) cpSync(join(source, name), join(target, name), { recursive: true });
-}
-
 describe("installed from a tarball", () => {
   let packed: { filename: string; size: number; files: { path: string }[] };
 
   beforeAll(() => {
-    reuseEditorBuild();
     const packing = run(
       "npm",
       ["pack", "--json", "--silent", "--ignore-scripts=false", "--pack-destination", folder],
