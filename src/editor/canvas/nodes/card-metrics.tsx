@@ -8,7 +8,7 @@ import type { Bar } from "#src/core/appearance/shard-bars.ts";
 import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useReport, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./card-metrics.module.css";
 
 interface CardMetricsProps {
@@ -38,9 +38,10 @@ interface StepMetricsProps {
 
 /** The selected journey's rate and latency at a card. */
 export function StepMetrics({ ids, level, width }: StepMetricsProps): ReactElement | null {
-  // Every report has a new path.
   const path = useUi(journeyHighlightSlice)?.path;
-  const { design, report } = useSessionCommands().store.getState();
+  // A new rate doesn't always change the path, as in an overload.
+  const report = useReport();
+  const { design } = useSessionCommands().store.getState();
   if (!path) return null;
   const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
   return (
