@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { openJourney } from "../e2e/support/analysis-pane.ts";
 import { dropFile } from "../e2e/support/editor.ts";
 import { waitForBackgroundResults } from "./support/background-results.ts";
-import { compareEditors, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
+import { compareEditors, readPeakMemory, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
 
 // Types a rate with the Overview open, and counts the whole browser's CPU time from the keystroke.
 // Each value is the mean of the first three edits after the design opens.
@@ -39,10 +39,12 @@ for (const { file, journey, rates, hasFixes } of cases) {
         await waitForBackgroundResults(page);
         idleMs += (await readWhenIdle(page, clock)) - startMs;
       }
+      const memory = await readPeakMemory(browser);
       await page.close();
       return {
         ...(hasFixes && { "edit to fixes": fixesMs / rates.length }),
         "edit to idle": idleMs / rates.length,
+        ...memory,
       };
     });
   });

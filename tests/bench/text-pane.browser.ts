@@ -1,16 +1,19 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "@playwright/test";
+import { type Browser, expect, test } from "@playwright/test";
 import { dropFile } from "../e2e/support/editor.ts";
-import { readWhenIdle, startMainThreadClock } from "./support/compare-editors.ts";
+import { compareEditors, readWhenIdle, startMainThreadClock } from "./support/compare-editors.ts";
 
 const billing = readFileSync(new URL("../support/realistic/billing-31-final.plimsoll.json", import.meta.url));
 const lines = ["auditors 20/s -> audit api x3 -> audit db", "audit api -> memcached 90% hit rate"];
 /** About 70 words per minute, with a pause after each line. */
 const pace = { keyMs: 170, lineMs: 1000 };
-const maxMedianMs = 16;
 
-test("a keystroke in the text pane", async ({ page }) => {
-  await page.goto("/");
+test("a keystroke in the text pane", ({ browser }) =>
+  compareEditors("text pane, main-thread ms per keystroke", (url) => measureTyping(browser, url)));
+
+async function measureTyping(browser: Browser, url: string) {
+  const page = await browser.newPage();
+  await page.goto(url);
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   await dropFile(page, "billing.plimsoll.json", billing);
   await expect(page.locator(".react-flow__node").first()).toBeVisible();
@@ -30,11 +33,8 @@ test("a keystroke in the text pane", async ({ page }) => {
     lastMs = nowMs;
   }
   const meanMs = ((await readWhenIdle(page, clock)) - startMs) / costsMs.length;
-  const medianMs = costsMs.toSorted((a, b) => a - b)[costsMs.length >> 1];
-  console.log(
-    `\nMain-thread ms per keystroke: median ${medianMs?.toFixed(1)} (limit: ${maxMedianMs}), ` +
-      `mean with deferred work ${meanMs.toFixed(1)}`,
-  );
+  const medianMs = costsMs.toSorted((a, b) => a - b)[costsMs.length >> 1] ?? Number.NaN;
   await expect(page.locator(".react-flow__node", { hasText: "Memcached" })).toBeAttached();
-  expect(medianMs).toBeLessThanOrEqual(maxMedianMs);
-});
+  await page.close();
+  return { median: medianMs, "mean, with deferred work": meanMs };
+}

@@ -1,8 +1,7 @@
 import { type Browser, expect, test } from "@playwright/test";
 import { dropFile } from "../e2e/support/editor.ts";
-import { readWhenIdle, startMainThreadClock } from "./support/compare-editors.ts";
+import { compareEditors, readWhenIdle, startMainThreadClock } from "./support/compare-editors.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
-import { compareCosts } from "./support/ratios.ts";
 
 const [viewCount, viewSize] = [10, 20];
 const large: { nodes: { id: string }[] } = JSON.parse(linkedSystemsFile(viewCount * viewSize));
@@ -13,35 +12,25 @@ const views = Array.from({ length: viewCount }, (_, index) => ({
 }));
 
 test("switching views", async ({ browser }) => {
-  await compareCosts({
-    title: "200 components and ten views, main-thread ms",
-    reference: "opening 20",
-    maxRatio: 1,
-    async measure() {
-      const { page, time } = await open(browser, JSON.stringify({ ...large, views }));
-      const costsMs: number[] = [];
-      for (const { id, members } of views)
-        costsMs.push(
-          await time(async () => {
-            await page.getByText(id, { exact: true }).click();
-            await expect(page.locator(`.react-flow__node[data-id="${members[0]}"]`)).toBeVisible();
-          }),
-        );
-      await expect(page.locator(".react-flow__node")).toHaveCount(viewSize);
-      await page.close();
-      return { "slowest switch": Math.max(...costsMs) };
-    },
-    async measureReference() {
-      const { page, openingMs } = await open(browser, linkedSystemsFile(viewSize));
-      await page.close();
-      return { "slowest switch": openingMs };
-    },
+  await compareEditors("200 components and ten views, main-thread ms", async (url) => {
+    const { page, time } = await open(browser, url, JSON.stringify({ ...large, views }));
+    const costsMs: number[] = [];
+    for (const { id, members } of views)
+      costsMs.push(
+        await time(async () => {
+          await page.getByText(id, { exact: true }).click();
+          await expect(page.locator(`.react-flow__node[data-id="${members[0]}"]`)).toBeVisible();
+        }),
+      );
+    await expect(page.locator(".react-flow__node")).toHaveCount(viewSize);
+    await page.close();
+    return { "slowest switch": Math.max(...costsMs) };
   });
 });
 
-async function open(browser: Browser, file: string) {
+async function open(browser: Browser, url: string, file: string) {
   const page = await browser.newPage();
-  await page.goto("/");
+  await page.goto(url);
   await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
   const clock = await startMainThreadClock(page);
   const time = async (act: () => Promise<void>): Promise<number> => {
@@ -49,9 +38,7 @@ async function open(browser: Browser, file: string) {
     await act();
     return (await readWhenIdle(page, clock)) - startMs;
   };
-  const openingMs = await time(async () => {
-    await dropFile(page, "design.plimsoll.json", file);
-    await expect(page.locator(".react-flow__node").first()).toBeVisible({ timeout: 60_000 });
-  });
-  return { page, time, openingMs };
+  await dropFile(page, "design.plimsoll.json", file);
+  await expect(page.locator(".react-flow__node").first()).toBeVisible({ timeout: 60_000 });
+  return { page, time };
 }

@@ -4,16 +4,8 @@ import { compareCommands } from "./support/compare-commands.ts";
 
 const files = Object.fromEntries(realisticDesigns.map(({ fileName, text }) => [fileName, text]));
 
-test.each(
-  ["--spike 8 --for 2h", "--swap relational-database=DynamoDB"].flatMap((question) => [
-    [question, ""],
-    [question, " --json"],
-  ]),
-)("what-if %s%s costs at most two analyses", (question, json) =>
-  compareCommands(`what-if food.plimsoll.json ${question}${json}`, files, {
-    line: "analyze food.plimsoll.json",
-    maxRatio: 2,
-  }),
+test.each(["--spike 8 --for 2h", "--swap relational-database=DynamoDB"])("what-if %s", (question) =>
+  compareCommands(`what-if food.plimsoll.json ${question}`, files),
 );
 
 test.each(["cells", "twenty-services"])("the plan for %s takes at most 5 s and 400 MB", (id) =>

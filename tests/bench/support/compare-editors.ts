@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { type Browser, type Page, test } from "@playwright/test";
 import { readServedFiles } from "#src/server/served-files.mjs";
 import { createStaticServer, listenOnLoopback } from "#src/server/static-server.mjs";
@@ -51,6 +52,17 @@ export async function startBrowserClock(browser: Browser): Promise<CpuClock> {
     const { processInfo } = await system.send("SystemInfo.getProcessInfo");
     return processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
   };
+}
+
+/** Returns the peak memory of the open page's process, with its workers. Only Linux reports it. */
+export async function readPeakMemory(browser: Browser): Promise<Costs> {
+  if (process.platform !== "linux") return {};
+  const system = await browser.newBrowserCDPSession();
+  const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+  const renderers = processInfo.filter(({ type }) => type === "renderer");
+  const statuses = renderers.map(({ id }) => readFileSync(`/proc/${id}/status`, "utf8"));
+  const peaksKb = statuses.map((status) => Number(/^VmHWM:\s*(\d+)/m.exec(status)?.[1]));
+  return { "peak memory, MB": Math.max(...peaksKb) / 1024 };
 }
 
 const idle = { maxCpuMs: 20, windowMs: 700 };
