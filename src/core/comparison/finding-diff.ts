@@ -213,9 +213,15 @@ function findCauses(before: EvaluatedState, after: EvaluatedState, catalog: Cata
   const [earlier, later] = [effects(before), effects(after)];
   const notIn = (others: readonly Cause[]) => (cause: Cause) => !others.some(({ text }) => text === cause.text);
   // The design's name, annotations, saved scenarios, entities, and endpoints don't affect findings.
-  const { name, annotations, scenarios, entities, endpoints } = before.design;
-  const computed = { ...after, design: { ...after.design, name, annotations, scenarios, entities, endpoints } };
-  const changes = before.design === after.design ? [] : describeChanges({ before, after: computed, catalog });
+  const { name, annotations, entities, endpoints } = before.design;
+  // Even an unchanged scenario is reported if its target was deleted, so neither side gets any.
+  const scenarios: Design["scenarios"] = new Map();
+  const withSameMetadata = (state: EvaluatedState): EvaluatedState => ({
+    ...state,
+    design: { ...state.design, name, annotations, scenarios, entities, endpoints },
+  });
+  const compared = { before: withSameMetadata(before), after: withSameMetadata(after), catalog };
+  const changes = before.design === after.design ? [] : describeChanges(compared);
   return [
     ...later.filter(notIn(earlier)),
     ...earlier.filter(notIn(later)).map(({ text, at }) => ({ text: `What-if removed: ${text}`, at })),
