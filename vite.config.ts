@@ -47,7 +47,12 @@ const rolldownOptions = {
 const licenses = "third-party-licences.md";
 
 const allTests = ["{src,component-library,scripts,tests}/**/*.test.{ts,tsx}"];
-const slowTests = ["tests/slow/**/*.test.ts", "{src,component-library,scripts,tests}/**/*.slow.test.ts"];
+const slowTests = [
+  "tests/slow/**/*.test.ts",
+  "{src,component-library,scripts,tests}/**/*.slow.test.ts",
+  // A component test renders the editor's panes, which takes a few seconds.
+  "src/**/*.test.tsx",
+];
 /** More seeds for a test that CI runs. Only `npm run prove` runs them, unless a filter names the file. */
 const fullSizeOnlyTests = ["tests/slow/random-designs-second-half.test.ts"];
 const excludedByTier: Record<string, string[]> = { fast: slowTests, slow: fullSizeOnlyTests };

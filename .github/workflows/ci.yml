@@ -15,6 +15,12 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  static:
+    name: Types and lint
+    uses: ./.github/workflows/run.yml
+    with:
+      command: npm run typecheck && npm run lint
+
   test:
     name: Node.js ${{ matrix.node }}
     strategy:

@@ -23,7 +23,7 @@ const testTasks = {
   test(subset) {
     if (subset.filters.length > 0) return testSteps({ ...subset, tier: "all" });
     // The build precedes the tests because it caches the compiled kernel, which parallel tests would each compile.
-    return [...typeSteps, lintStep, unusedCodeStep, buildStep, ...testSteps({ ...fastTests, ...subset })];
+    return [buildStep, ...testSteps({ ...fastTests, ...subset })];
   },
   "test:slow": (subset) => testSteps({ ...subset, tier: subset.filters.length > 0 ? "all" : "slow" }),
   "test:e2e": (subset) => e2eSteps({ ...subset, tier: "all" }),

@@ -6,9 +6,8 @@ import { root } from "./processes.mjs";
 const stepNames = (task: string, filters: string[] = [], shard?: string) =>
   planTask(task, { filters, shard }).map(({ name }) => name);
 
-test("npm test includes every step of typecheck, lint, and build", () => {
-  const checks = ["typecheck", "lint", "build"].flatMap((task) => stepNames(task));
-  expect(stepNames("test")).toEqual([...checks, "fast unit and model tests", "fast e2e tests"]);
+test("npm test builds the app, and then runs the fast tests", () => {
+  expect(stepNames("test")).toEqual(["production build", "fast unit and model tests", "fast e2e tests"]);
 });
 
 test.each([
