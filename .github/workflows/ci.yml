@@ -1,4 +1,4 @@
-# Runs the same tests as .ci/run, in parallel jobs.
+# Runs the tests of .ci/run in parallel jobs, with every e2e file.
 name: CI
 
 on:

@@ -1,7 +1,7 @@
 import { buildStep, changedMetricsSteps, lintStep, typeSteps, unusedCodeStep } from "./check-steps.mjs";
 import { crossBrowserSteps } from "./cross-browser-steps.mjs";
 import { isE2eTest, listTestFiles } from "./test-files.mjs";
-import { affectedTestsStep, e2eSteps, vitestSteps } from "./test-steps.mjs";
+import { affectedTestsStep, e2eSteps, rotatingE2eSteps, vitestSteps } from "./test-steps.mjs";
 
 /** @typedef {import("./steps.mjs").Step} Step */
 /** @typedef {import("./test-steps.mjs").Selection} Selection */
@@ -9,12 +9,15 @@ import { affectedTestsStep, e2eSteps, vitestSteps } from "./test-steps.mjs";
 
 /** @type {Selection} */
 const fastTests = { tier: "fast", filters: [], builtFolder: "dist" };
+/** @type {Selection} */
+const slowTests = { ...fastTests, tier: "slow" };
 
 /** @type {Record<string, () => Step[]>} */
 const wholeProjectTasks = {
   build: () => [buildStep],
   lint: () => [lintStep, unusedCodeStep],
   typecheck: () => typeSteps,
+  "test:rotation": () => [...vitestSteps(slowTests), ...rotatingE2eSteps(slowTests)],
   check: () => [...typeSteps, lintStep, affectedTestsStep, ...changedMetricsSteps(), buildStep, ...e2eSteps(fastTests)],
 };
 

@@ -1,3 +1,4 @@
+import { currentTurn, filesOfTurn } from "./e2e-rotation.mjs";
 import { hasRedis } from "./has-redis.mjs";
 import { findMergeBase } from "./merge-base.mjs";
 import { testWithPlaywright, testWithVitest } from "./runners.mjs";
@@ -43,6 +44,17 @@ export function e2eSteps(selection) {
   if (files.length === 0) return [];
   const args = ["-c", "tests/e2e", ...tagArgs[selection.tier], ...runnerArgs(files, selection)];
   return [{ name: stepName("e2e tests", selection), run: () => testWithPlaywright(args, runnerEnv(selection)) }];
+}
+
+/**
+ * @param {Selection} selection
+ * @returns {Step[]} the e2e step, limited to the files whose turn it is
+ */
+export function rotatingE2eSteps(selection) {
+  const files = listTestFiles().filter(isE2eTest);
+  const due = filesOfTurn(files, currentTurn());
+  const steps = e2eSteps({ ...selection, filters: due });
+  return steps.map((step) => ({ ...step, name: `${step.name} in ${due.length} of ${files.length} files` }));
 }
 
 /**
