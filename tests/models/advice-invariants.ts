@@ -8,7 +8,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { SolverJourney, SolverReport } from "#src/core/results/solver-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { findingsByTier } from "#tests/support/findings-by-tier.ts";
 
@@ -73,7 +73,7 @@ function stateOf(
 const fastOptions = { mayBePending: true, pathsOf: [] };
 
 /** Solves the whole design as the UI does. The code that generates advice solves only part of it. */
-function reportOn(design: Design, load: number): AnalysisReport | null {
+function reportOn(design: Design, load: number): SolverReport | null {
   const prepared = prepareAnalysis(design, catalog);
   return prepared.ok ? reportAt(prepared.value, load, fastOptions) : null;
 }
@@ -133,7 +133,7 @@ function findHarmfulFixes(state: SolvedState, tally: Tally): readonly string[] {
   });
 }
 
-function isWorse(before: JourneyReport, updated: JourneyReport): boolean {
+function isWorse(before: SolverJourney, updated: SolverJourney): boolean {
   return (
     (before.meetsTargets && !updated.meetsTargets) ||
     (!before.saturated && before.answeredRatio > 0.001 && updated.saturated) ||
@@ -179,7 +179,7 @@ export function helpsToScale({ design, report }: SolvedState, id: string): boole
   };
   const after = reportOn({ ...design, nodes: new Map(design.nodes).set(id, { ...node, settings }) }, report.load);
   if (after === null) return null;
-  const saturationLoad = ({ breakingLoads }: AnalysisReport, nodeId = id) =>
+  const saturationLoad = ({ breakingLoads }: SolverReport, nodeId = id) =>
     breakingLoads.find((one) => one.node === nodeId)?.load ?? Number.POSITIVE_INFINITY;
   const gains = (before: number | null, later: number | null) =>
     (later ?? Number.POSITIVE_INFINITY) > 1.01 * (before ?? 0);

@@ -5,13 +5,13 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { Prices } from "#src/core/design/prices.ts";
 import { costHeadline, formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { client, reportOf } from "./design-reports.ts";
 
-function analyze(design: Design, load = 1, effects: readonly ScenarioEffect[] = []): AnalysisReport {
+function analyze(design: Design, load = 1, effects: readonly ScenarioEffect[] = []): SolverReport {
   const analysis = analysisWithEffects(design, catalog, effects);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   return reportAt(analysis.value, load, { mayBePending: true, pathsOf: [] });
@@ -195,7 +195,7 @@ describe("the bill", () => {
 });
 
 describe("guessed machines", () => {
-  const machinesOf = ({ nodes }: AnalysisReport) => nodes.flatMap(({ assumedMachine }) => assumedMachine ?? []);
+  const machinesOf = ({ nodes }: SolverReport) => nodes.flatMap(({ assumedMachine }) => assumedMachine ?? []);
   const shop = (rate: string, rest = "api -> postgres"): Design => sketchFrom(`users ${rate} -> lb -> ${rest}`);
 
   it("make a hobby project cost tens of dollars, and are named but not stored", () => {

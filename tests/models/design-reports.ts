@@ -6,7 +6,8 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { AnalysisReport, EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import type { SolverJourney, SolverNode, SolverReport } from "#src/core/results/solver-report.ts";
 import { once } from "#src/core/util/once.ts";
 
 export type NodeText = readonly [id: string, kind: string, settings?: object, parent?: string, reason?: string];
@@ -86,11 +87,11 @@ function analysisOf(text: DesignText, scenario?: string): PreparedAnalysis {
 
 /** A report with lookups that throw for an unknown ID, so that a test can't pass on a missing entry. */
 export interface TestReport {
-  readonly report: AnalysisReport;
+  readonly report: SolverReport;
   readonly analysis: PreparedAnalysis;
-  node(id: string): NodeReport;
+  node(id: string): SolverNode;
   edge(id: string): EdgeReport;
-  journey(id?: string): JourneyReport;
+  journey(id?: string): SolverJourney;
 }
 
 function testReportOf(analysis: PreparedAnalysis, load = 1): TestReport {
@@ -115,7 +116,7 @@ export function reportOf(
   return testReportOf(analysisOf(text, scenario), load);
 }
 
-export function reportAfter(text: DesignText, edit: DesignEdit): AnalysisReport {
+export function reportAfter(text: DesignText, edit: DesignEdit): SolverReport {
   const edited = applyEdit(designOf(text), { edit, kinds: kindDirectory });
   if (!edited.ok) throw new Error(JSON.stringify(edited.problem));
   const prepared = prepareAnalysis(edited.value, catalog);

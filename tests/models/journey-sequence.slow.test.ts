@@ -9,15 +9,15 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { stepNumbersByNode } from "#src/core/metrics/diagrams/sequence-steps.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { directCalls, type JourneySequence, sequenceCalls } from "#src/core/results/journey-sequence.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { addTo, sumBy } from "#src/core/util/collections.ts";
 import { withRandomRoutes } from "../support/realistic/random-routes.ts";
 import { bySize } from "../support/sample-size.ts";
 import { sequenceTestDesigns } from "../support/sequences.ts";
 import { randomDesign } from "./random-designs.ts";
 
-function reportsOf(design: Design): readonly AnalysisReport[] {
+function reportsOf(design: Design): readonly SolverReport[] {
   const analysis = prepareAnalysis(design, catalog);
   const options = { pathsOf: [], isBrief: true, mayBePending: true, withFlows: true };
   return analysis.ok ? [0.02, 1].map((load) => reportAt(analysis.value, load, options)) : [];
@@ -39,7 +39,7 @@ function expectListedCalls(design: Design, sequence: JourneySequence): void {
   }
 }
 
-function expectConsistentTimes(design: Design, { journeys }: AnalysisReport): void {
+function expectConsistentTimes(design: Design, { journeys }: SolverReport): void {
   for (const { id, flow, latencyMs } of journeys) {
     if (flow === undefined) throw new Error("The report has no flow");
     const { items, meanMs, sourceMs = 0, source } = flow.sequence;
@@ -58,7 +58,7 @@ function expectConsistentTimes(design: Design, { journeys }: AnalysisReport): vo
 }
 
 /** Returns the number of compared connections. Visits ignore failures and retries, so it skips designs that have them. */
-function expectConnectionRates(design: Design, { journeys, edges, nodes }: AnalysisReport): number {
+function expectConnectionRates(design: Design, { journeys, edges, nodes }: SolverReport): number {
   if (journeys.some(({ errorRate }) => (errorRate ?? 1) > 1e-5) || nodes.some(({ saturated }) => saturated)) return 0;
   const rates = new Map<string, number>();
   // A sequence leaves out dead letters and fallbacks that are rarely used.

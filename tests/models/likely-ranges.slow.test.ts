@@ -7,8 +7,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { describeLoadInRange } from "#src/core/metrics/text/likely-text.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -205,7 +205,7 @@ describe("defaults", () => {
   });
 });
 
-const reports = new WeakMap<Design, AnalysisReport>();
+const reports = new WeakMap<Design, SolverReport>();
 
 /** Enters a value as the editor does. */
 function withSetting(design: Design, id: string, key: string, value: number): Design {

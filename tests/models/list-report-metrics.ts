@@ -26,7 +26,7 @@ import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/r
 import { retryMetrics } from "#src/core/metrics/definitions/retry-metrics.ts";
 import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
 import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 
 /** A metric's definition, the report row that has its value, and the reference used to look up its explanation. */
 export interface BoundMetric {
@@ -61,7 +61,7 @@ const { transmissionMs: _ofLinks, ...connectionMetrics } = edgeResourceMetrics;
  * Lists every metric in a report. New metrics are included automatically, but a new table of definitions must be added
  * here.
  */
-export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[] {
+export function listReportMetrics(report: SolverReport): readonly BoundMetric[] {
   const { breakingLoads, journeys, nodes, edges, outages, cost, data } = report;
   return [
     ...bindMetrics("design", designMetrics, report, {}),
@@ -89,7 +89,7 @@ export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[
   ];
 }
 
-function bindJourneyMetrics(journey: AnalysisReport["journeys"][number]): readonly BoundMetric[] {
+function bindJourneyMetrics(journey: SolverReport["journeys"][number]): readonly BoundMetric[] {
   const { id, paths, breakdown, targets, closed } = journey;
   return [
     ...bindMetrics("journey", journeyMetrics, journey, { id }),
@@ -101,7 +101,7 @@ function bindJourneyMetrics(journey: AnalysisReport["journeys"][number]): readon
   ];
 }
 
-function bindNodeMetrics(node: AnalysisReport["nodes"][number]): readonly BoundMetric[] {
+function bindNodeMetrics(node: SolverReport["nodes"][number]): readonly BoundMetric[] {
   const { id, imbalance, rateLimit, cache, backlog, importance } = node;
   return [
     ...bindMetrics("node", nodeMetrics, node, { id }),
@@ -115,7 +115,7 @@ function bindNodeMetrics(node: AnalysisReport["nodes"][number]): readonly BoundM
   ];
 }
 
-function bindEdgeMetrics(edge: AnalysisReport["edges"][number]): readonly BoundMetric[] {
+function bindEdgeMetrics(edge: SolverReport["edges"][number]): readonly BoundMetric[] {
   const { id, circuitBreaker } = edge;
   return [
     ...bindMetrics("edge", edgeMetrics, edge, { id }),
@@ -126,7 +126,7 @@ function bindEdgeMetrics(edge: AnalysisReport["edges"][number]): readonly BoundM
   ];
 }
 
-function bindDataMetrics(data: AnalysisReport["data"]): readonly BoundMetric[] {
+function bindDataMetrics(data: SolverReport["data"]): readonly BoundMetric[] {
   const stale = (id: string, row: { readonly staleAfter: readonly { readonly afterMs: number }[] | null }) =>
     (row.staleAfter ?? []).flatMap(({ afterMs }) =>
       bindMetrics("stale-read", { probability: staleReadMetric(afterMs) }, row, { id, afterMs }),

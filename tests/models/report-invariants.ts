@@ -1,4 +1,4 @@
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { SolverJourney, SolverReport } from "#src/core/results/solver-report.ts";
 
 /** The relative tolerance for sums of many fractions. */
 const TOLERANCE = 1e-6;
@@ -8,12 +8,12 @@ function isClose(first: number, second: number, scale: number): boolean {
 }
 
 /** Returns true if the traffic has a steady state and all of the solver's iterations converged. */
-export function hasConverged(report: AnalysisReport): boolean {
+export function hasConverged(report: SolverReport): boolean {
   return report.isUnsolved !== true && !report.warnings.some((warning) => /didn't converge/.test(warning));
 }
 
 /** Describes each violation of the invariants that apply to every report. */
-export function findReportViolations(report: AnalysisReport): readonly string[] {
+export function findReportViolations(report: SolverReport): readonly string[] {
   return [
     ...notFinite(report, "$"),
     ...report.nodes.flatMap((node) => [
@@ -69,7 +69,7 @@ export function findReportViolations(report: AnalysisReport): readonly string[] 
 /**
  * For a fixed number of users, checks that throughput is within its upper bound and every user is thinking or waiting.
  */
-function closedJourneyViolations(journey: JourneyReport): readonly string[] {
+function closedJourneyViolations(journey: SolverJourney): readonly string[] {
   const { id, closed, latencyMs, errorRate } = journey;
   if (closed === null || errorRate === null) return [];
   const { users, thinkTimeMs, throughputPerSecond, bounds } = closed;
@@ -88,7 +88,7 @@ function closedJourneyViolations(journey: JourneyReport): readonly string[] {
   ];
 }
 
-function journeyViolations(journey: JourneyReport): readonly string[] {
+function journeyViolations(journey: SolverJourney): readonly string[] {
   const { id, latencyMs: percentiles, completedPerSecond, errorRate } = journey;
   // An unsolved journey has no metrics, so it must not have a latency that could meet an SLO.
   if (completedPerSecond === null || errorRate === null) {
@@ -126,7 +126,7 @@ function journeyViolations(journey: JourneyReport): readonly string[] {
  * Checks that the latency breakdown and the paths add up to the mean. Applies to a journey with only sync calls, one
  * visit per component, and no errors.
  */
-export function sequentialViolations(journey: JourneyReport): readonly string[] {
+export function sequentialViolations(journey: SolverJourney): readonly string[] {
   const { mean } = journey.latencyMs;
   if (mean === null) return [];
   const breakdownSum = journey.breakdown.reduce(

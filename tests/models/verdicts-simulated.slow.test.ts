@@ -7,8 +7,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedJourney } from "#src/core/results/simulation-report.ts";
+import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import { overloadedDesign } from "./overloaded-designs.ts";
 
 /** Long enough to reveal growing queues: a component that's 5% overloaded ends with 1 s of backlog. */
@@ -41,7 +41,7 @@ function simulated(design: Design): ReadonlyMap<string, SimulatedJourney> | null
 }
 
 /** Returns the journeys whose success rate or latency is worse in the simulation than the analysis claims. */
-function findOptimisticJourneys(journeys: readonly JourneyReport[], measured: ReadonlyMap<string, SimulatedJourney>) {
+function findOptimisticJourneys(journeys: readonly SolverJourney[], measured: ReadonlyMap<string, SimulatedJourney>) {
   return journeys.flatMap(({ id, answeredRatio, availability, targets }) => {
     const found = measured.get(id);
     if (answeredRatio === 0 || found === undefined) return [];

@@ -8,7 +8,7 @@ import { peakToMeanRatio } from "#src/core/compile/peak-rates.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design, DesignNode, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { descending, indexById, runToEnd, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -114,7 +114,7 @@ function doublingsOf(node: DesignNode | undefined): readonly Settings[] {
 }
 
 /** Returns metrics for which lower is better. */
-function harmsOf(report: AnalysisReport): ReadonlyMap<string, number> {
+function harmsOf(report: SolverReport): ReadonlyMap<string, number> {
   return new Map([
     ["1 / max load", 1 / (maxLoadOf(report) ?? Number.POSITIVE_INFINITY)],
     ...report.journeys.flatMap(({ id, latencyMs, answeredRatio }) => [
@@ -129,9 +129,9 @@ const visitBudget = 200_000;
 /** A metric is compared only if a run has this many requests for it. */
 const minRequests = 100;
 
-const affordableSeconds = ({ nodes }: AnalysisReport, load: number): number =>
+const affordableSeconds = ({ nodes }: SolverReport, load: number): number =>
   visitBudget / (load * sumBy(nodes, ({ demandPerSecond }) => demandPerSecond));
-const slowestSeconds = ({ nodes }: AnalysisReport): number =>
+const slowestSeconds = ({ nodes }: SolverReport): number =>
   Math.max(...nodes.map(({ residenceMs }) => residenceMs?.mean ?? 0)) / 1000;
 
 async function compareSteady({ design, report }: SolvedState, multiple: number, found: Comparisons): Promise<void> {
@@ -143,7 +143,7 @@ async function compareSteady({ design, report }: SolvedState, multiple: number, 
   const run = (await simulateDesign(design, { load, seconds, warmup: total - seconds, replications: 1 })).report;
   // The analysis of an overload is the state after the queues reach their timeouts, which a short run doesn't reach.
   const isTransient = multiple > 1 && total < 300;
-  const compare = (expected: AnalysisReport, into: Comparisons): Comparisons => {
+  const compare = (expected: SolverReport, into: Comparisons): Comparisons => {
     for (const { id, demandPerSecond, arrivalsPerSecond, utilization, blockedBy } of expected.nodes) {
       const seen = itemById(run.nodes, id);
       if (seen === undefined || demandPerSecond * seconds < minRequests) continue;

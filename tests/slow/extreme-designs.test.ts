@@ -12,7 +12,7 @@ import { SimulationRun } from "#src/core/engine/simulation/results/simulation-ru
 import { TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
@@ -39,7 +39,7 @@ function prepare(text: string): PreparedAnalysis {
   return analysis.value;
 }
 
-function analyze(text: string): AnalysisReport {
+function analyze(text: string): SolverReport {
   return fullReportAt(prepare(text), catalog, 1);
 }
 
@@ -48,7 +48,7 @@ function expectRatio(actual: number | null | undefined, expected: number, digits
 }
 
 /** Checks each service's arrivals and the mean latency against the visits per request. */
-function expectJackson(report: AnalysisReport, rate: number, visits: readonly number[]): void {
+function expectJackson(report: SolverReport, rate: number, visits: readonly number[]): void {
   for (const [index, count] of visits.entries()) expectRatio(report.nodes[index + 1]?.arrivalsPerSecond, rate * count);
   const meanMs = visits.reduce((sum, count) => sum + count * (NETWORK_MS + 1000 / (CAPACITY - rate * count)), 0);
   expectRatio(report.journeys[0]?.latencyMs.mean, meanMs);

@@ -7,7 +7,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { InstancePlan, PlanOptions } from "#src/core/planning/instances/instance-plan.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { updateNode } from "#src/core/remedies/graph-edits.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { type DesignText, serves } from "../models/design-reports.ts";
 import { randomDesign } from "../models/random-designs.ts";
 
@@ -48,13 +48,13 @@ function applyPlan(design: Design, plan: InstancePlan): Design {
   return withInstances(design, Object.fromEntries(plan.changes.map(({ node, to }) => [node, to])));
 }
 
-function reportOf(design: Design, load: number): AnalysisReport {
+function reportOf(design: Design, load: number): SolverReport {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   return reportAt(prepared.value, load);
 }
 
-function meetsGoals(report: AnalysisReport, headroom: number): boolean {
+function meetsGoals(report: SolverReport, headroom: number): boolean {
   return (
     report.nodes.every((node) => node.unclippedUtilization <= (1 - headroom) * (1 + 1e-9)) &&
     report.nodes.every(

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/core/compile/analyze.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** Low enough that no overload limits the traffic. */
@@ -15,7 +15,7 @@ function analysisOf(design: Design): PreparedAnalysis {
 }
 
 /** Analyzes a design at a load at which no overload limits the traffic. */
-export function idleReport(design: Design): AnalysisReport {
+export function idleReport(design: Design): SolverReport {
   return reportAt(analysisOf(design), idleLoad, { mayBePending: true, pathsOf: [] });
 }
 

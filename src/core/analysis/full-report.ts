@@ -3,6 +3,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withOmissions } from "#src/core/compile/results/omissions.ts";
 import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { RiskSearch } from "#src/core/risks/risk-search.ts";
 
 /** Returns the complete report at a load, including all findings. The CLI prints this report. */
@@ -11,8 +12,8 @@ export function fullReportAt(
   catalog: Catalog,
   load: number,
   options: ReportOptions = {},
-): AnalysisReport {
-  return withCheckedRisks(analysis, catalog, reportAt(analysis, load, options));
+): SolverReport {
+  return withSolverFields(withCheckedRisks(analysis, catalog, reportAt(analysis, load, options)));
 }
 
 /** Returns a faster report for checking a change. It omits paths, and skips expensive rules that aren't in `rules`. */

@@ -6,6 +6,7 @@ import {
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { type ModelGap, markEstimates } from "#src/core/compile/refinement/model-gap.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withCheckedRisks } from "./full-report.ts";
@@ -17,10 +18,10 @@ type Solved = Pick<SolvedState, "analysis" | "catalog" | "report">;
  * verdict and risks use them. Compare variants of a design with the analytic report instead, which is fast.
  * `report` comes from `fullReportAt`, and is returned as is if it needs no refinement.
  */
-export function refinedReport(solved: Solved, { gaps, refinement } = refineMetrics(solved)): AnalysisReport {
+export function refinedReport(solved: Solved, { gaps, refinement } = refineMetrics(solved)): SolverReport {
   const { analysis, catalog, report } = solved;
   const refined = refinement && withCheckedRisks(analysis, catalog, applyRefinement(analysis, report, refinement));
-  return markEstimates(analysis, refined ?? report, gaps);
+  return withSolverFields(markEstimates(analysis, refined ?? report, gaps));
 }
 
 export interface RefinedMetrics {

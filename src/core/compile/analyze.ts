@@ -12,14 +12,10 @@ import {
   stageBudget,
   withJourneyMeans,
 } from "#src/core/engine/solve/solver-budget.ts";
-import type {
-  AnalysisReport,
-  LoadCurvePoint,
-  SaturationPointReport,
-  ScaledLimits,
-} from "#src/core/results/analysis-report.ts";
+import type { LoadCurvePoint, SaturationPointReport, ScaledLimits } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
@@ -229,7 +225,7 @@ export interface ReportOptions {
 }
 
 /** Builds the report, without findings, at a positive multiple of the peak load. */
-export function reportAt(analysis: PreparedAnalysis, load: number, options: ReportOptions = {}): AnalysisReport {
+export function reportAt(analysis: PreparedAnalysis, load: number, options: ReportOptions = {}): SolverReport {
   return runToEnd(reportInSteps(analysis, load, options));
 }
 
@@ -238,7 +234,7 @@ export function* reportInSteps(
   analysis: PreparedAnalysis,
   load: number,
   options: ReportOptions = {},
-): Generator<undefined, AnalysisReport, undefined> {
+): Generator<undefined, SolverReport, undefined> {
   const { metrics, omitted, solved, solvedAtMean, growth, costs, combinedOutages } = yield* metricsInSteps(
     analysis,
     load,
@@ -306,7 +302,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   if (loadLimit?.isUpperBound === true) budget.omitted.push({ what: "load-limit" });
   const { sizingLoad } = compiled.resolved.design;
   const withScaling = isPending ? analysis.knownScaling() : analysis.withScaling();
-  const metrics: Omit<AnalysisReport, "outages" | "data" | "risks"> = {
+  const metrics: Omit<SolverReport, "outages" | "data" | "risks"> = {
     format: "plimsoll-analysis",
     version: 1,
     load: solution.load,

@@ -4,7 +4,7 @@ import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import type { SolverNode } from "#src/core/results/solver-report.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { loadsAt, reportAt } from "./analyze.ts";
@@ -32,7 +32,7 @@ function chain(journey: number | object, ...components: readonly object[]): Desi
   );
 }
 
-function metricsOf(design: Design, id: string, effects: readonly ScenarioEffect[] = [], load = 1): NodeReport {
+function metricsOf(design: Design, id: string, effects: readonly ScenarioEffect[] = [], load = 1): SolverNode {
   const { nodes } = reportAt(unwrap(analysisWithEffects(design, catalog, effects)), load);
   const node = nodes.find((candidate) => candidate.id === id);
   if (node === undefined) throw new Error(`No node ${id}`);

@@ -1,5 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LimiterPolicy } from "#src/core/engine/model/analysis-model.ts";
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";
@@ -99,9 +100,8 @@ export interface JourneyReport extends JourneyOutageReport {
   /** Set if a scheduler starts the journey, so no user waits for it. */
   readonly isScheduled?: true;
   readonly offeredPerSecond: number;
-  /** Throughput. This and `errorRate` are null if the analysis found no stable result (`isUnsolved`). */
-  readonly completedPerSecond: number | null;
-  readonly errorRate: number | null;
+  /** With every component up. Null means not checked, because the analysis found no stable result. */
+  readonly outcome: JourneyOutcome | null;
   /** Latency of completed requests. Null if there's no traffic or latency never stabilizes. */
   readonly latencyMs: Percentiles;
   /** The latency that the formulas give. Set only if a short simulation refined `latencyMs`. */
@@ -113,11 +113,6 @@ export interface JourneyReport extends JourneyOutageReport {
   readonly bottleneck: string | null;
   /** Maximum number of attempts that one downstream call can get if every attempt fails. 1 without retries. */
   readonly retryAmplification: number;
-  /**
-   * Fraction of requests that succeed, for the availability SLO. Outages, rejections, timeouts, and endless waits count
-   * as failures. Intentional rejections are excluded. 0 if the analysis finds no stable result.
-   */
-  readonly answeredRatio: number;
   /** Null if no availability SLO is set. */
   readonly meetsAvailabilityTarget: boolean | null;
   /** Whether the journey meets its SLOs. True if it has none. */
@@ -133,7 +128,6 @@ export interface JourneyReport extends JourneyOutageReport {
     readonly met: boolean;
     readonly isNotEvaluated?: true;
   }[];
-  readonly saturated: boolean;
   readonly paths: readonly {
     readonly nodes: readonly string[];
     readonly share: number;
@@ -157,14 +151,9 @@ export interface JourneyReport extends JourneyOutageReport {
 
 export interface NodeReport extends NodeDemand {
   readonly id: string;
-  readonly arrivalsPerSecond: number;
   /** Read rate, set only for a database's replicas. Their arrival rate also counts each write once per replica. */
   readonly readsPerSecond?: number;
-  readonly utilization: number;
-  /** Arrival rate / capacity, above 1 if overloaded. Like `utilization`, it uses the busiest instance. */
-  readonly offeredUtilization: number;
-  /** Demand divided by capacity if upstream bottlenecks let all traffic through. Used to choose instance counts. */
-  readonly unclippedUtilization: number;
+  /** Assumes that its dependencies respond normally. Null if unlimited. */
   readonly capacityPerSecond: number | null;
   /** Capacity divided by demand. */
   readonly headroom: number | null;
@@ -204,8 +193,6 @@ export interface NodeReport extends NodeDemand {
   readonly importance: ImportanceMeasures | null;
   /** Known monthly cost in US dollars, excluding data transfer. 0 if free, and null if no price is known. */
   readonly monthlyCost: number | null;
-  /** Whether the node's servers, or an outgoing edge's connection pool or bandwidth, are saturated. */
-  readonly saturated: boolean;
   /** Absent if the node serves no requests. */
   readonly resources?: readonly ResourceReport[];
   /** The `title` of the resource that runs out first as traffic grows. */
@@ -228,7 +215,7 @@ export interface NodeReport extends NodeDemand {
    */
   readonly timeToCollapseSeconds?: number | null;
   readonly rateLimit: RateLimitReport | null;
-  /** Set if the rate limit, not the capacity, determines `offeredUtilization`. */
+  /** Set if the rate limit, not the capacity, determines `demandUtilization`. */
   readonly limitBasis?: LimitBasis;
   readonly priorities?: readonly PriorityReport[];
   readonly quotas?: readonly QuotaReport[];
@@ -304,6 +291,9 @@ export interface EdgeResourceReport {
 
 export interface EdgeReport {
   readonly id: string;
+  /** The call rate if nothing ran short. Views show this one, so that connections add up to their cards. */
+  readonly demandPerSecond: number;
+  /** The calls that are made with today's capacity. */
   readonly callsPerSecond: number;
   readonly exactness?: Accuracy;
   readonly bytesPerSecond: number;

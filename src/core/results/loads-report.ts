@@ -1,8 +1,10 @@
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { NodeReport } from "./analysis-report.ts";
+import type { ComponentState } from "./component-state.ts";
 
 /** The load on a component, as every view shows it. */
 export interface NodeDemand {
+  readonly state: ComponentState;
   /** Arrival rate plus the requests that an overloaded caller holds back. Excludes what an upstream rate limit rejects. */
   readonly demandPerSecond: number;
   /** The reads in that demand. Set for replicas whose traffic is held back. */
@@ -11,47 +13,29 @@ export interface NodeDemand {
   readonly demandUtilization: number;
   /** ID of the overloaded component that this one's threads or connections wait for. */
   readonly blockedBy?: string;
-  /** Set if first attempts exceed the rate limit. Just below it, retries can raise `demandUtilization` above 1. */
-  readonly exceedsRateLimit?: true;
-  /** Set if that limit fails a consumer's messages, which then pile up or run out of attempts. */
-  readonly failsMessages?: true;
-  /** Set if another component is blocked by this one. */
-  readonly blocksCallers?: true;
 }
 
 /** A node's incoming request rate and utilization. */
 export type NodeLoad = Pick<
   NodeReport,
-  | "id"
-  | "arrivalsPerSecond"
-  | "capacityPerSecond"
-  | keyof NodeDemand
-  | "saturated"
-  | "readsPerSecond"
-  | "autoSized"
-  | "assumedMachine"
-  | "limitBasis"
+  "id" | "capacityPerSecond" | keyof NodeDemand | "readsPerSecond" | "autoSized" | "assumedMachine" | "limitBasis"
 > & {
   /** The instance count. Always present if `autoSized` is set. */
   readonly instances?: number | null;
 };
 
-/** Whether demand exceeds a capacity or quota, so that requests queue without bound or are rejected. */
-export function isOverloaded({
-  saturated,
-  demandUtilization,
-  limitBasis,
-  exceedsRateLimit,
-  failsMessages,
-}: NodeLoad): boolean {
-  if (saturated || failsMessages) return true;
-  // A fixed number of users can keep a component at exactly 100% without overloading it.
-  return limitBasis === undefined ? demandUtilization > 1 + 1e-6 : limitBasis === "quota" && exceedsRateLimit === true;
+/** Whether the node causes an overload. The nodes that wait for it are blocked instead. */
+export function isOverloaded({ state }: Pick<NodeDemand, "state">): boolean {
+  return state === "overloaded";
 }
 
-/** Whether traffic is at a quota, or exceeds an estimated limit or the user's own rate limit. That's only a warning. */
-export function isThrottled(node: NodeLoad): boolean {
-  return node.limitBasis !== undefined && node.demandUtilization >= 1 && !isOverloaded(node);
+/** Whether the node causes an overload or is blocked by one. */
+export function isOverloadedOrBlocked({ state }: Pick<NodeDemand, "state">): boolean {
+  return state === "overloaded" || state === "blocked";
+}
+
+export function isThrottled({ state }: Pick<NodeDemand, "state">): boolean {
+  return state === "throttled";
 }
 
 /** Whether an overload keeps enough requests from the node that its demand and arrival rate read differently. */

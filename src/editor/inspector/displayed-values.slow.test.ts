@@ -6,7 +6,7 @@ import type { Command, Design, JsonValue } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -18,14 +18,14 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { nodeSettingsForm } from "./settings-form.ts";
 
-function reportOf(design: Design): AnalysisReport {
+function reportOf(design: Design): SolverReport {
   const variant = evaluateVariant({ design, catalog });
   if (variant === null) throw new Error("The design is invalid.");
   return variant.report();
 }
 
 /** Opens a component's inspector on a design that its edits update. */
-function inspect(state: { design: Design; readonly report: AnalysisReport }, id: string) {
+function inspect(state: { design: Design; readonly report: SolverReport }, id: string) {
   const node = withGuessedMachines(state.design, catalog).nodes.get(id);
   const kind = catalog.get(node?.kind ?? "");
   if (!node || !kind) throw new Error(`No component ${id}.`);
@@ -56,7 +56,7 @@ function inspect(state: { design: Design; readonly report: AnalysisReport }, id:
 }
 
 /** Results are shown to two digits, and latencies to 0.5 ms at best. */
-function differences(before: AnalysisReport, after: AnalysisReport): readonly string[] {
+function differences(before: SolverReport, after: SolverReport): readonly string[] {
   const [old, next] = [before, after].map(({ maxLoad, cost, journeys, nodes }) => ({
     maxLoad,
     cost: cost.monthlyTotal,
@@ -142,7 +142,7 @@ test("a database has one capacity in its field, its metrics, and the least certa
   const opened = readDesignFile(readFileSync(file, "utf8"), kindDirectory);
   if (!opened.ok) throw new Error("The design didn't open.");
   const [id, key, solved] = ["usage-postgres", "capacityPerSecond", solve(opened.value)];
-  const capacityIn = ({ nodes }: AnalysisReport): number => Number(itemById(nodes, id)?.capacityPerSecond);
+  const capacityIn = ({ nodes }: SolverReport): number => Number(itemById(nodes, id)?.capacityPerSecond);
   const input = likelyRanges(solved).inputs.find((each) => each.id === id && each.setting === key);
   const state = { design: solved.design, report: solved.report };
   expect([inspect(state, id).shown(key), input?.value]).toEqual(

@@ -8,7 +8,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { searchTemplates, templates } from "./templates.ts";
@@ -53,7 +53,7 @@ const missedOnPurpose: Readonly<Record<string, string>> = { "local-disks": "loca
 const collapsesOnPurpose: Readonly<Record<string, string>> = { "retry-storm": "plain-store" };
 
 describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
-  let report: AnalysisReport;
+  let report: SolverReport;
   beforeAll(async () => {
     report = reportOf(await templateDesign(id));
   }, 60_000);

@@ -6,7 +6,8 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
 
@@ -107,7 +108,7 @@ const systems: Readonly<Record<string, RealSystem>> = {
   },
 };
 
-const reports = new Map<string, AnalysisReport>();
+const reports = new Map<string, SolverReport>();
 
 function designOf(name: string): Design {
   const read = readDesignFile(readFileSync(new URL(`${name}.plimsoll.json`, import.meta.url), "utf8"), kindDirectory);
@@ -115,7 +116,7 @@ function designOf(name: string): Design {
   return read.value;
 }
 
-function reportOf(name: string): AnalysisReport {
+function reportOf(name: string): SolverReport {
   const cached = reports.get(name);
   if (cached !== undefined) return cached;
   const analysis = prepareAnalysis(designOf(name), catalog);

@@ -6,7 +6,8 @@ import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
@@ -19,7 +20,7 @@ function stateOf(design: Design, load: number) {
 }
 
 /** Returns the metrics that a fix should lower, chosen independently of the product's own metric table. */
-function impactMetrics({ outages, nodes }: AnalysisReport, risk: Risk): readonly number[] {
+function impactMetrics({ outages, nodes }: SolverReport, risk: Risk): readonly number[] {
   const affectedNodes = nodes.filter(({ id }) => risk.nodes.includes(id));
   const isOutage = /down|single-point/.test(risk.rule);
   return isOutage

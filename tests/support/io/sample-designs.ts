@@ -3,7 +3,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { templates } from "#src/io/templates/templates.ts";
@@ -57,7 +57,7 @@ export function hostileDesign(name: string): Design {
  * Returns the full report at peak load. Test files in a worker share modules, so each template and realistic design is
  * solved once for all of them. A test of determinism or caching must compute its own report.
  */
-export const reportOf = memoize((design: Design): AnalysisReport => {
+export const reportOf = memoize((design: Design): SolverReport => {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   return fullReportAt(prepared.value, catalog, 1);

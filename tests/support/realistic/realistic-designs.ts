@@ -25,12 +25,18 @@ function toCase(fileName: string, text: string): DesignCase {
   return { id: fileName.replace(/\..*/, ""), fileName, text, open: once(open) };
 }
 
-const folder = new URL("designs/", import.meta.url);
+function casesIn(folderName: string): readonly DesignCase[] {
+  const folder = new URL(`${folderName}/`, import.meta.url);
+  return readdirSync(folder)
+    .sort()
+    .map((fileName) => toCase(fileName, readFileSync(new URL(fileName, folder), "utf8")));
+}
 
 /** Model-written designs in the style of a first sketch, with made-up rates. Some are overloaded at peak load. */
-export const realisticDesigns: readonly DesignCase[] = readdirSync(folder)
-  .sort()
-  .map((fileName) => toCase(fileName, readFileSync(new URL(fileName, folder), "utf8")));
+export const realisticDesigns: readonly DesignCase[] = casesIn("designs");
+
+/** More designs of that kind. They're separate, so that not every loop over `realisticDesigns` pays for them. */
+export const reviewedDesigns: readonly DesignCase[] = casesIn("reviewed");
 
 /** Returns the sketches for seeds 1 to `count`. */
 export function generatedDesigns(count: number, size?: number): readonly DesignCase[] {

@@ -156,6 +156,7 @@ export function edgeReports(
     const onLink = link === null ? undefined : solution.stations[link];
     return {
       id: edge.edge.id,
+      demandPerSecond: callsPerSecond,
       callsPerSecond,
       ...(exactness !== undefined && { exactness }),
       bytesPerSecond,

@@ -1,9 +1,9 @@
 import { isScheduledJourney } from "#src/core/design/queries.ts";
 import type { JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyResult, NodeLatency } from "#src/core/engine/model/solution.ts";
-import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
+import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { buildSequence } from "../sequence/build-sequence.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
@@ -33,7 +33,7 @@ export function journeyReporter(
   costs: Costs,
   budget: ReportBudget,
   { pathsOf, isBrief = false, withFlows = false, withBreakdown, isHeadline }: JourneyReportOptions,
-): (journey: JourneyResult, index: number) => JourneyReport {
+): (journey: JourneyResult, index: number) => SolverJourney {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
   return (journey, index) => {
@@ -67,6 +67,7 @@ export function journeyReporter(
       id,
       ...(isScheduledJourney(compiled.resolved.design, id) && { isScheduled: true as const }),
       offeredPerSecond,
+      outcome: journey.outcome,
       completedPerSecond: solution.isConverged ? journey.completedPerSecond : null,
       errorRate: solution.isConverged ? journey.errorRate : null,
       latencyMs,
@@ -120,7 +121,7 @@ export function flowReport(compiled: CompiledDesign, journey: number, flow: Jour
 function pathReports(
   { paths, offeredPerSecond }: JourneyResult,
   nodeId: (node: number) => string,
-): JourneyReport["paths"] {
+): SolverJourney["paths"] {
   return paths.map((path) => ({
     nodes: path.nodes.map(nodeId),
     share: path.fraction,

@@ -8,11 +8,14 @@ import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { LimitBasis } from "#src/core/results/verdict-report.ts";
 import { mapValues, maxBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { saturatedEdgeResourceOf } from "./edge-reports.ts";
 import { operationRates } from "./operation-rates.ts";
 import { type LoadIndependent, stationResultOf } from "./solved-design.ts";
 
@@ -23,6 +26,7 @@ interface Arrivals {
   readonly arrivalsPerSecond: number;
   readonly capacityPerSecond: number | null;
   readonly offeredUtilization: number;
+  readonly limitBasis?: LimitBasis | undefined;
   readonly readsPerSecond?: number | undefined;
 }
 
@@ -62,14 +66,27 @@ export function nodeDemands(
         demandedSolution(compiled, solution, () => true),
       ).reads,
   );
-  return (node, { arrivalsPerSecond, capacityPerSecond, offeredUtilization, readsPerSecond }) => {
+  return (node, { arrivalsPerSecond, capacityPerSecond, offeredUtilization, readsPerSecond, limitBasis }) => {
     const highest = Math.max(demands[compiled.stationOfNode[node] ?? -1] ?? 0, limitDemandOf(node));
     // Threads that never return have no capacity to divide by, but all of them are in use.
     const demand = Number.isFinite(highest) ? highest : 1;
     const isHeldBack = capacityPerSecond !== null && demand > offeredUtilization * (1 + rounding);
     const utilization = isHeldBack ? demand : offeredUtilization;
     const blockedBy = compiled.model.nodeIds[blockers.get(node) ?? -1];
+    const isSaturated =
+      stations[compiled.stationOfNode[node] ?? -1]?.saturated === true ||
+      saturatedEdgeResourceOf(compiled, solution, node) !== null;
+    const failsMessages = limitDemandOf(node) > 1 + rounding && failingDeliveries().has(node);
     return {
+      state: componentState({
+        utilization: limitBasis === undefined ? utilization : limitDemandOf(node),
+        hasTraffic: arrivalsPerSecond + demand > 0,
+        isDown: compiled.state.down.has(compiled.model.nodeIds[node] ?? ""),
+        isBlocked: blockedBy !== undefined,
+        fallsBehind: isSaturated || failsMessages || blocking.has(node),
+        isSelfLimiting: blockedBy !== undefined || utilization <= 1 + 1e-6,
+        limitBasis,
+      }),
       demandPerSecond: Math.max(arrivalsPerSecond, isHeldBack ? demand * capacityPerSecond : 0),
       ...(isHeldBack && readsPerSecond !== undefined && { readDemandPerSecond: demandedReads()[node] ?? 0 }),
       demandUtilization: blockedBy === undefined ? utilization : Math.min(1, utilization),

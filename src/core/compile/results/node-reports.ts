@@ -13,8 +13,8 @@ import {
   utilizationTarget,
 } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
-import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { SolverNode } from "#src/core/results/solver-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
@@ -61,7 +61,7 @@ export function nodeReporter(
   outages: readonly NodeOutages[],
   /** Null skips the latency distributions. */
   budget: ReportBudget | null,
-): (node: ResolvedNode) => NodeReport {
+): (node: ResolvedNode) => SolverNode {
   const { compiled, solution, loadIndependent, unmodeled } = solved;
   const metricsOf = metricsOfNodes(solved, budget);
   const operations = operationRates(compiled, solution);
@@ -129,7 +129,7 @@ const withoutSteadyState = {
 } as const;
 
 type TrafficMetrics = Pick<
-  NodeReport,
+  SolverNode,
   | keyof typeof passThroughMetrics
   | keyof NodeDemand
   | "arrivalsPerSecond"
@@ -143,7 +143,7 @@ type TrafficMetrics = Pick<
   | "readsPerSecond"
 >;
 
-type NodeLatencies = Pick<NodeReport, "residenceMs"> & { readonly waitMs: Pick<NodeReport["waitMs"], "p99"> };
+type NodeLatencies = Pick<SolverNode, "residenceMs"> & { readonly waitMs: Pick<SolverNode["waitMs"], "p99"> };
 
 function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, budget: ReportBudget | null) {
   const trafficOf = trafficOfNodes(compiled, solution);
@@ -193,6 +193,7 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
       capacityPerSecond,
       offeredUtilization,
       readsPerSecond,
+      limitBasis,
     });
     if (station === undefined)
       return {

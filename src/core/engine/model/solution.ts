@@ -1,5 +1,6 @@
 import type { Accuracy } from "./accuracy.ts";
 import type { Program } from "./analysis-model.ts";
+import type { JourneyOutcome } from "./journey-outcome.ts";
 import type { LatencyDistribution } from "./latency-distribution.ts";
 
 /** The analytic solver's result for a model at one load. Indices match `AnalysisModel`. */
@@ -119,6 +120,8 @@ export interface CallResult {
 }
 
 export interface JourneyResult {
+  /** Null if the solver found no steady state. */
+  readonly outcome: JourneyOutcome | null;
   readonly offeredPerSecond: number;
   readonly completedPerSecond: number;
   /** Fraction of offered requests that are rejected or time out. Excludes requests that stay in a backlog forever. */

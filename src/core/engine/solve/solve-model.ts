@@ -56,7 +56,13 @@ function isUnsolved({ converged, residual }: SolvedFlows): boolean {
   return !converged && residual > MAX_USABLE_RESIDUAL;
 }
 
-const emptyTotals = { completedPerSecond: 0, errorRate: 0, successFraction: 0, distribution: null } as const;
+const emptyTotals = {
+  outcome: null,
+  completedPerSecond: 0,
+  errorRate: 0,
+  successFraction: 0,
+  distribution: null,
+} as const;
 
 /** Like `solveModel`, but computes only journey totals. Used for searches and load curves. */
 export function solveJourneys(model: PreparedModel, load: number): (journey: number) => JourneyTotals {

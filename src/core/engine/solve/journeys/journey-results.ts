@@ -1,3 +1,4 @@
+import { outcomeOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyResult, StationResult } from "#src/core/engine/model/solution.ts";
 import { once } from "#src/core/util/once.ts";
 import type { AccuracyCaveats } from "../accuracy-caveats.ts";
@@ -60,11 +61,13 @@ export function computeJourneyTotals(
   const { routine = -1, ratePerSecond = 0 } = prepared.model.journeys[journey] ?? {};
   const outcome = flows.evaluation.routines[routine] ?? instantSuccess;
   const offeredPerSecond = ratePerSecond * load;
+  const filtered = prepared.intentionalRejections[journey] ?? 0;
   return {
+    outcome: outcomeOf(offeredPerSecond, { ok: outcome.succeeded, slow: outcome.succeededLate, filtered }),
     offeredPerSecond,
     completedPerSecond: offeredPerSecond * Math.min(1, totalSuccessRatio(outcome)),
     errorRate: Math.min(1, failureRatio(outcome)),
-    successFraction: successFraction(outcome, prepared.intentionalRejections[journey] ?? 0),
+    successFraction: successFraction(outcome, filtered),
     distribution: steadyStateDistribution(outcome),
   };
 }
