@@ -1,0 +1,47 @@
+import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+
+/** A view of an overloaded design shows this once, beside its results about outages. */
+export const asIfFixedNote = "These results assume that the overload is fixed.";
+
+const minShare = 1e-5;
+
+/** Keeps two digits of the distance to 0 or 1, whichever is nearer. Ignores floating-point error at a tie. */
+function roundShare(share: number): number {
+  const distance = roundToDigits(roundToDigits(Math.min(share, 1 - share), 9), 2);
+  return share <= 0.5 ? distance : 1 - distance;
+}
+
+/** Formats a share of requests: `4.6%`, `20%`, `95.4%`. Only none is 0%, and only all is 100%. */
+export function formatShare(share: number): string {
+  if (share > 0 && share < minShare) return `<${UNIT_SPACE}0.001%`;
+  if (share < 1 && share > 1 - minShare) return `>${UNIT_SPACE}99.999%`;
+  return `${formatNumber(100 * roundShare(share), { digits: 6 })}%`;
+}
+
+/** Returns the shares that aren't zero. They add up to 100% if no request is OK, and never to more. */
+function displayedShares(outcome: JourneyOutcome): { readonly failed?: string; readonly slow?: string } {
+  const { failed, slow } = sharesOf(outcome);
+  return {
+    ...(failed > 0 && { failed: formatShare(failed) }),
+    ...(slow > 0 && { slow: formatShare(slow) }),
+  };
+}
+
+/** Returns a clause, such as "20% of requests fail and 80% are slow". `requests` can be "Checkout requests". */
+export function describeOutcome(outcome: JourneyOutcome | null, requests = "requests"): string {
+  if (outcome === null) return `the effect on ${requests} wasn't checked`;
+  const { failed, slow } = displayedShares(outcome);
+  const subject = (share: string): string => (share === "100%" ? `all ${requests}` : `${share} of ${requests}`);
+  if (failed === undefined) return slow === undefined ? `no ${requests} fail` : `${subject(slow)} are slow`;
+  return slow === undefined ? `${subject(failed)} fail` : `${subject(failed)} fail and ${slow} are slow`;
+}
+
+/** Formats an outcome for a table cell: "20% fail, 80% slow", "OK", or "Not checked". */
+export function formatOutcome(outcome: JourneyOutcome | null): string {
+  if (outcome === null) return "Not checked";
+  const { failed, slow } = displayedShares(outcome);
+  if (failed === undefined) return slow === undefined ? "OK" : `${slow} slow`;
+  return slow === undefined ? `${failed} fail` : `${failed} fail, ${slow} slow`;
+}
