@@ -12,7 +12,7 @@ import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collec
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { changePrecision, formatTotal, roundingOf, type TotalPrecision } from "#src/core/util/format-total.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { roundedExcess } from "#src/core/util/precision.ts";
+import { allDigits, estimateDigits, roundChange, roundedExcess } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costLineTitle, costOwnerName, formatCostProduct } from "./definitions/cost-metrics.ts";
 
@@ -97,6 +97,30 @@ export function plannedPrecision({ isCostLowerBound, costDigits }: PlannedCost):
 /** Formats a total of a plan or of one of its steps. */
 export function formatPlannedCost(plan: PlannedCost): string {
   return formatTotalCost(plannedPrecision(plan), plan.monthlyCost);
+}
+
+interface CostPair {
+  readonly before: string;
+  readonly after: string;
+  /** The difference of the two texts, such as "$51,000 more". Null if they're equal, or if one is missing. */
+  readonly difference: string | null;
+}
+
+/** Formats two totals that appear together. `minDigits` is the `digits` of their cost report. */
+export function formatCostPair(from: number | null, to: number | null, minDigits = estimateDigits): CostPair {
+  const { digits, difference } =
+    from === null || to === null ? { digits: minDigits, difference: 0 } : roundChange(from, to, minDigits);
+  const amount = formatMoney(Math.abs(difference), { digits: allDigits });
+  return {
+    before: formatMoney(from, { digits }),
+    after: formatMoney(to, { digits }),
+    difference: difference === 0 ? null : `${amount} ${difference > 0 ? "more" : "less"}`,
+  };
+}
+
+/** Formats the size of a change in cost that appears without its two totals, such as the price of a fix: "$1,200". */
+export function formatCostDelta(delta: number): string {
+  return formatMoney(Math.round(100 * Math.abs(delta)) / 100, { digits: estimateDigits });
 }
 
 export function formatCostChange(before: PlannedCost, after: PlannedCost): readonly string[] {

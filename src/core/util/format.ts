@@ -133,6 +133,9 @@ export function formatDays(days: Amount): string {
   return isNumber(days) ? formatDurationMs(days * 86_400_000) : "over 100 years";
 }
 
+/** A smaller gap to 100% is floating-point error. Eleven nines of durability are still above it. */
+const floatNoise = 5e-13;
+
 /**
  * Formats a fraction as a percentage: `36%`, `104%`. Adds digits near 1 (`99.97%`, `99.995%`), so that an availability
  * or hit ratio below 1 never shows as 100%.
@@ -140,13 +143,11 @@ export function formatDays(days: Amount): string {
 export function formatPercent(fraction: Amount, { digits = 3 }: FormatOptions = {}): string {
   if (!isNumber(fraction)) return NO_VALUE;
   const remainder = 1 - fraction;
-  if (fraction > 0.9 && remainder > 0) {
+  if (fraction > 0.9 && remainder > floatNoise) {
     // Show two significant digits of the gap to 100%, to distinguish 99.9% from 99.99%.
     const decimals = clamp(1 - Math.floor(Math.log10(remainder * 100)), 0, 12);
     const precision = Math.max(digits, Math.min(15, 2 + decimals));
-    const text = formatDecimal(roundTo(fraction * 100, fraction * 100 < 99 ? digits : precision), precision);
-    if (text !== "100") return `${text}%`;
-    return `>${UNIT_SPACE}99.9999999999%`;
+    return `${formatDecimal(roundTo(fraction * 100, fraction * 100 < 99 ? digits : precision), precision)}%`;
   }
   return `${formatNumber(fraction * 100, { digits })}%`;
 }
@@ -161,7 +162,9 @@ const MIN_UTILIZATION = 1e-5;
 export function formatUtilization(fraction: Amount): string {
   if (!isNumber(fraction)) return NO_VALUE;
   if (fraction > 0 && fraction < MIN_UTILIZATION) return `<${UNIT_SPACE}0.001%`;
-  if (fraction > 1 && fraction < 1.005) return fraction < 1 + 1e-6 ? "100%" : `>${UNIT_SPACE}100%`;
+  // An iterative solver lands only near an exact 100%.
+  if (Math.abs(fraction - 1) < 1e-6) return "100%";
+  if (fraction > 1 && fraction < 1.005) return `>${UNIT_SPACE}100%`;
   return formatPercent(fraction, { digits: fraction < 0.01 ? 1 : fraction < 1 ? 2 : 3 });
 }
 

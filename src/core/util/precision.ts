@@ -5,6 +5,9 @@ import { roundToDigits } from "./numbers.ts";
 /** The significant digits of a result that depends on defaults or list prices. */
 export const estimateDigits = 2;
 
+/** Enough digits to print a number that's already rounded, or that the user entered. */
+export const allDigits = 10;
+
 type Amount = number | null;
 type Format = (amount: Amount, options: FormatOptions) => string;
 type Slos = readonly { readonly ms: number }[];
@@ -22,6 +25,29 @@ export function changeDigits(format: Format, before: Amount, after: Amount, roun
   const shown = round(after, estimateDigits) - round(before, estimateDigits);
   const isMisleading = looksEqual(estimateDigits) ? !looksEqual(3) : Math.abs(shown / (after - before) - 1) > 0.5;
   return isMisleading ? 3 : estimateDigits;
+}
+
+/** Two values and their difference, as they're displayed together. */
+export interface RoundedChange {
+  readonly before: number;
+  readonly after: number;
+  readonly difference: number;
+  readonly digits: number;
+}
+
+/**
+ * Rounds two values to the fewest digits at which their difference is within 10% of the true one. A change below 0.1%
+ * may round to none.
+ */
+export function roundChange(from: number, to: number, digits = estimateDigits, maxDigits = 5): RoundedChange {
+  const before = roundToDigits(from, digits);
+  const after = roundToDigits(to, digits);
+  const difference = roundToDigits(after - before, 10);
+  const exact = to - from;
+  const isClose = Math.abs(difference - exact) <= 0.1 * Math.abs(exact);
+  const isNegligible = difference === 0 && Math.abs(exact) < 0.001 * Math.max(from, to);
+  if (isClose || isNegligible || digits >= maxDigits) return { before, after, difference, digits };
+  return roundChange(from, to, digits + 1, maxDigits);
 }
 
 /** Subtracts from a total as it's displayed, so that the numbers add up, unless the result is off by 25% or more. */
