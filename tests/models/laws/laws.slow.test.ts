@@ -1,0 +1,28 @@
+// Laws 1 to 5 of "The result" in docs/architecture.md, and law 8 within a report.
+import { expect, test } from "vitest";
+import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
+import { bySize, range, sampleOf } from "../../support/sample-size.ts";
+import { sketchFrom } from "../../support/sketches.ts";
+import * as editLaws from "./edit-laws.ts";
+import * as loadLaws from "./load-laws.ts";
+import { stressedSketch } from "./stressed-sketch.ts";
+import { type Law, subjectOf } from "./subject.ts";
+
+const laws: Record<string, Law> = { ...loadLaws, ...editLaws };
+
+const stressed = range(bySize({ small: 10, full: 120 })).map((index) => ({
+  id: `stressed-${index + 1}`,
+  open: () => sketchFrom(stressedSketch(index + 1)),
+}));
+
+const cases = [
+  ...stressed,
+  ...generatedDesigns(bySize({ small: 2, full: 80 })),
+  ...sampleOf([...reviewedDesigns, ...realisticDesigns], 11),
+];
+
+test.each(cases)("the laws hold for $id", ({ open }) => {
+  const subject = subjectOf(open());
+  const violations = Object.entries(laws).flatMap(([name, law]) => [...law(subject)].map((text) => `${name}: ${text}`));
+  expect(violations).toEqual([]);
+});
