@@ -2,6 +2,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { baselineState } from "./baseline-state.ts";
 import type { CompiledDesign, Solver } from "./compiled-design.ts";
+import { withAddedCapacity } from "./link/added-capacity.ts";
 import { routeAroundFailures } from "./link/failed-targets.ts";
 import { linkDesign } from "./link/linker.ts";
 import { withMachineLimits } from "./link/machine-limits.ts";
@@ -68,7 +69,7 @@ function compileModeled(
     canLoop && resolved.edges.some(({ journeyCalls }) => journeyCalls !== undefined)
       ? findEndlessRoute(linkDesign(resolved, state, solver, new Loops(resolved)))
       : null;
-  return endless === null ? succeed(compiled) : fail([endless]);
+  return endless === null ? succeed(withAddedCapacity(compiled)) : fail([endless]);
 }
 
 function link(resolved: ResolvedDesign, state: ScenarioState, solver: Solver): CompiledDesign {

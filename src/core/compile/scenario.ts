@@ -47,6 +47,8 @@ export interface ScenarioState {
   readonly zoneLosses?: ReadonlyMap<string, ZoneLoss>;
   /** How one sample of the uncertain inputs differs from the defaults, by node ID. */
   readonly scales?: ReadonlyMap<string, NodeScale>;
+  /** Capacity multipliers that stand in for the fix of an overload, by `stationKey` or `limitKey`. */
+  readonly relief?: ReadonlyMap<string, number> | undefined;
 }
 
 /** The JSON path in errors about an effect that isn't stored in the design file. */
@@ -221,6 +223,7 @@ export function applyEffects(
     errorRatio,
     cutEdges,
     ...(state.scales && { scales: state.scales }),
+    ...(state.relief && { relief: state.relief }),
     ...(trafficFactors.size > 0 && { trafficFactors }),
     ...(deployingInstances.size > 0 && { deployingInstances }),
     ...(failedInstances.size > 0 && { failedInstances }),

@@ -11,7 +11,7 @@ import { findById, sumBy, unique } from "#src/core/util/collections.ts";
 import { computeBacklogs } from "./backlogs.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
 import { computeDataLoss } from "./data-loss.ts";
-import { affectedJourneys, computeJourneyImpacts, shardErrorRates, slowestOf } from "./journey-impact.ts";
+import { affectedJourneys, computeJourneyImpacts, shardErrorRates, slowestOf, totalChange } from "./journey-impact.ts";
 import { computeCallImpact, computeLoadImpact } from "./load-impact.ts";
 import type { Outage } from "./outage.ts";
 import type {
@@ -39,8 +39,9 @@ const canDrain = ({ drainMs }: BacklogConsequence): boolean => drainMs !== null;
 const hasLostJourney = (journeys: readonly JourneyConsequence[]): boolean =>
   journeys.some(({ verdict }) => verdict === "lost");
 
-export function noImpact(outage: Outage): Consequence {
+export function noImpact(baseline: Baseline, outage: Outage): Consequence {
   return {
+    ...totalChange(baseline, []),
     loss: outage,
     verdict: "fine",
     failedPerSecond: 0,
@@ -102,7 +103,7 @@ export function assessOutage(
         const startMs = endsMs[index - 1] ?? 0;
         const during = (index === 0 && !checks ? initial : settleAfter(startMs, checks)) ?? initial;
         const delay = checks ? null : computeRecoveryDelay(baseline, during, endMs);
-        return { endMs, delay, interruption: interruptionOf(impactsIn(during), journeys, endMs - startMs) };
+        return { endMs, delay, interruption: interruptionOf(baseline, impactsIn(during), journeys, endMs - startMs) };
       }),
     );
   const {
@@ -128,7 +129,8 @@ export function assessOutage(
   return withVerdict(
     baseline,
     {
-      ...noImpact(outage),
+      ...noImpact(baseline, outage),
+      ...totalChange(baseline, journeys),
       ...(lasting === null
         ? { fullestNext: busiestAtBaseline(baseline, outage, "affected") }
         : { ...computeLoadImpact(baseline, lasting, backlogs), ...computeCallImpact(baseline, lasting) }),
@@ -189,6 +191,7 @@ function totalFailedPerSecond(journeys: readonly JourneyConsequence[]): number {
 
 /** Returns null if no journey is worse during the failover than after it. */
 function interruptionOf(
+  baseline: Baseline,
   initial: readonly JourneyConsequence[],
   lasting: readonly JourneyConsequence[],
   lastsMs: number,
@@ -197,7 +200,9 @@ function interruptionOf(
     const later = findById(lasting, id);
     return failedPerSecond - (later?.failedPerSecond ?? 0) > 0.001 * offeredPerSecond;
   });
-  return worse.length === 0 ? null : { lastsMs, failedPerSecond: totalFailedPerSecond(worse), journeys: worse };
+  return worse.length === 0
+    ? null
+    : { ...totalChange(baseline, initial), lastsMs, failedPerSecond: totalFailedPerSecond(worse), journeys: worse };
 }
 
 /**

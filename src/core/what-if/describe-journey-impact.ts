@@ -1,6 +1,8 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
@@ -51,6 +53,13 @@ export function describeJourneyImpact(design: Design, journey: JourneyConsequenc
       `the p${percentile} latency of ${name} is ${actualMs === null ? "unbounded" : formatLatency(actualMs, [{ ms }])} (SLO: ${formatDurationMs(ms)})`,
   );
   return joinWithAnd([...errors, ...slow]);
+}
+
+/** The one statement of an outage's impact, as a clause: "Checkout is down, so 20% of requests fail". */
+export function describeOutageImpact(design: Design, { journeys, after }: Consequence | Interruption): string {
+  const down = journeys.filter((journey) => isDown(journey.after)).map(({ id }) => journeyName(design, id));
+  if (down.length === 0) return describeOutcome(after);
+  return `${formatNameList(down)} ${down.length === 1 ? "is" : "are"} down, and ${describeOutcome(after)}`;
 }
 
 /** Describes the errors that end when failovers and health checks do. */

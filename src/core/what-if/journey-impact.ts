@@ -1,10 +1,16 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
+import {
+  type JourneyOutcome,
+  type OutcomeChange,
+  outcomeOf,
+  sumOutcomes,
+} from "#src/core/engine/model/journey-outcome.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { descending, maxBy } from "#src/core/util/collections.ts";
+import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
@@ -36,15 +42,22 @@ export function shardErrorRates(
 }
 
 /** `completed` is the fraction of a journey's requests that succeed without getting stuck in an unbounded queue. */
-function outcomeOf({ model }: CompiledDesign, { journeys, routines }: Solution, id: string) {
+function resultOf({ model }: CompiledDesign, { journeys, routines }: Solution, id: string) {
   const index = model.journeyIds.indexOf(id);
-  const { offeredPerSecond, successFraction } = required(journeys[index], "journey result");
+  const { offeredPerSecond, successFraction, outcome } = required(journeys[index], "journey result");
   const {
     successRatio = 1,
     backloggedRatio: stalled = 0,
     distribution = null,
   } = routines[model.journeys[index]?.routine ?? -1] ?? {};
-  return { offeredPerSecond, successFraction, distribution, stalled, completed: Math.max(0, successRatio - stalled) };
+  return {
+    outcome,
+    offeredPerSecond,
+    successFraction,
+    distribution,
+    stalled,
+    completed: Math.max(0, successRatio - stalled),
+  };
 }
 
 /** Computes the impact of an outage on each journey that it can affect. */
@@ -57,8 +70,8 @@ export function computeJourneyImpacts(
     const reported = itemById(baseline.report.journeys, id);
     if (!reported?.offeredPerSecond) return [];
     const [before, now] = [
-      outcomeOf(baseline.analysis.compiled, baseline.solution, id),
-      outcomeOf(compiled, solution, id),
+      resultOf(baseline.analysis.compiled, baseline.solution, id),
+      resultOf(compiled, solution, id),
     ];
     // With a fixed number of users, traffic drops during an outage, so use the request rate from before it.
     const { offeredPerSecond } = reported.closed === null ? now : before;
@@ -71,6 +84,12 @@ export function computeJourneyImpacts(
     const isDown = before.completed - failed < downThreshold && before.completed >= downThreshold;
     return {
       id,
+      before: before.outcome ?? outcomeOf(offeredPerSecond, { ok: 0, slow: 0 }),
+      after: outcomeOf(offeredPerSecond, {
+        ok: before.completed - failed,
+        slow: now.stalled,
+        filtered: (now.outcome?.filteredPerSecond ?? 0) / offeredPerSecond,
+      }),
       verdict: isDown ? "lost" : failed > minErrorRate || latency.missedTargets.length > 0 ? "degraded" : "fine",
       offeredPerSecond,
       failedPerSecond: failed * offeredPerSecond,
@@ -81,13 +100,21 @@ export function computeJourneyImpacts(
   });
 }
 
+/** Returns the outcomes of all journeys, given those that an outage can affect. */
+export function totalChange({ report }: Baseline, journeys: readonly JourneyConsequence[]): OutcomeChange {
+  const changed = indexById(journeys);
+  const totalOf = (side: keyof OutcomeChange): JourneyOutcome =>
+    sumOutcomes(report.journeys.flatMap(({ id, outcome }) => changed.get(id)?.[side] ?? outcome ?? []));
+  return { before: totalOf("before"), after: totalOf("after") };
+}
+
 /** Returns the IDs of the journeys that are down even without an outage. */
 export function journeysDownAtBaseline(
   { analysis: { compiled }, solution }: Baseline,
   threshold = downThreshold,
 ): readonly string[] {
   return compiled.model.journeyIds.filter((id) => {
-    const { offeredPerSecond, completed } = outcomeOf(compiled, solution, id);
+    const { offeredPerSecond, completed } = resultOf(compiled, solution, id);
     return offeredPerSecond > 0 && completed < threshold;
   });
 }
@@ -114,7 +141,7 @@ export function slowestOf(journeys: readonly JourneyConsequence[]): Consequence[
 
 /** Returns a journey's p99 latency, and the SLOs that it newly misses. */
 function latencyAfter(
-  { distribution, successFraction }: ReturnType<typeof outcomeOf>,
+  { distribution, successFraction }: ReturnType<typeof resultOf>,
   { targets }: JourneyReport,
 ): Pick<JourneyConsequence, "p99AfterMs" | "missedTargets"> {
   const levels = targets.map(({ percentile }) => successQuantileLevel(percentile, successFraction));

@@ -30,12 +30,13 @@ export class OutageCache {
   }
 
   recall(outage: Outage, solve: () => Consequence | null): Consequence | null {
-    // Skip the cache if there's a scenario, a replica set, a failed shard, or a zone count, because the cache key omits those.
+    // The cache key omits scenarios, replica sets, added capacity, zone counts, and failed shards.
     const { resolved, state } = this.#baseline.analysis.compiled;
     const hasReplicaSets = isDerivedId(resolved.nodes.at(-1)?.node.id ?? "");
     if (
       outage.scope === "scenario" ||
       hasReplicaSets ||
+      state.relief !== undefined ||
       resolved.placements !== undefined ||
       state.failedInstances !== undefined
     ) {
@@ -45,7 +46,7 @@ export class OutageCache {
     const groups = journeyGroupsOf(this.#baseline.analysis);
     const touched = targetedNodes(this.#baseline.analysis, [outage]);
     // An outage of nodes that no journey visits has no impact.
-    if (!touched.some((node) => groups.isVisited(node))) return noImpact(outage);
+    if (!touched.some((node) => groups.isVisited(node))) return noImpact(this.#baseline, outage);
     const subgraph = groups.subdesignFor(touched);
     const shape = getOrCreate(this.#shapes, subgraph, () => canonicalize(subgraph, state));
     const representative = this.#representatives.get(outage.target) ?? outage.target;

@@ -1,3 +1,4 @@
+import type { OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
 import type { Outage } from "./outage.ts";
 
 /**
@@ -8,8 +9,8 @@ import type { Outage } from "./outage.ts";
  */
 export type Verdict = "lost" | "degraded" | "fine";
 
-/** The lasting impact of an outage until its repair, compared with normal operation. */
-export interface Consequence {
+/** The lasting impact of an outage until its repair. `before` and `after` cover all journeys. */
+export interface Consequence extends OutcomeChange {
   readonly loss: Outage;
   readonly verdict: Verdict;
   /** Additional requests per second that fail or are stuck in an unbounded queue. */
@@ -68,7 +69,8 @@ export interface RecoveryDelay {
   readonly lastsMs: number | null;
 }
 
-export interface Interruption {
+/** An impact that ends by itself. `before` and `after` cover all journeys. */
+export interface Interruption extends OutcomeChange {
   readonly lastsMs: number;
   readonly failedPerSecond: number;
   readonly journeys: readonly JourneyConsequence[];
@@ -76,7 +78,7 @@ export interface Interruption {
   readonly phases?: readonly Interruption[];
 }
 
-export interface JourneyConsequence {
+export interface JourneyConsequence extends OutcomeChange {
   readonly id: string;
   readonly verdict: Verdict;
   readonly offeredPerSecond: number;

@@ -86,8 +86,20 @@ function spreadZoneOutages(resolved: ResolvedDesign): readonly Outage[] {
   });
 }
 
+/** Returns the outage that a question's effects describe. If the outage table has it, only the duration can differ. */
+export function outageOfEffects(analysis: PreparedAnalysis, effects: readonly ScenarioEffect[]): Outage {
+  const custom = scenarioOutage({ id: "", effects });
+  const [first] = effects;
+  if (first === undefined || effects.length > 1) return custom;
+  const listed = listOutages(analysis).find(({ scope, target, isLeast, effects: [effect] }) => {
+    if (scope === "scenario" || target !== first.target || effect?.type !== first.type) return false;
+    return effect.amount === first.amount || (scope === "part" && isLeast && first.amount === 1);
+  });
+  return listed === undefined ? custom : { ...listed, repairMs: custom.repairMs ?? listed.repairMs };
+}
+
 /** Applies all of a scenario's effects simultaneously, for the duration of the longest one. */
-function scenarioOutage({ id, effects = [] }: Scenario): Outage {
+function scenarioOutage({ id, effects = [] }: Pick<Scenario, "id" | "effects">): Outage {
   const longestMs = maxOf(effects, ({ forMs = Number.POSITIVE_INFINITY }) => forMs);
   return {
     scope: "scenario",

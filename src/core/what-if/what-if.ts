@@ -1,7 +1,7 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
@@ -13,9 +13,10 @@ import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
 import { type Baseline, computeBaseline, withBusiestOfDesign } from "./baseline.ts";
 import { journeysDownAtBaseline } from "./journey-impact.ts";
-import { listOutages, type Outage } from "./outage.ts";
+import { listOutages, type Outage, outageOfEffects } from "./outage.ts";
 import { OutageCache } from "./outage-cache.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import { relievedAnalysis } from "./relieved.ts";
 import { isProviderRun, stallsWork } from "./single-points.ts";
 import { soleFailureRates, withRankedLosses } from "./sole-failure-rates.ts";
 
@@ -158,6 +159,17 @@ export function* assessOutages(
     yield { done: ++done, total };
   }
   return soFar();
+}
+
+/** Returns the result that the outage table has, or would have, for a question's effects. Null if it isn't known. */
+export function assessEffects(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+  effects: readonly ScenarioEffect[],
+  load: number,
+): Consequence | null {
+  const baseline = computeBaseline(relievedAnalysis(analysis, catalog, load), catalog, load);
+  return assessOutage(baseline, outageOfEffects(analysis, effects), { countsUndetected: true });
 }
 
 function findInvalidQuestions(design: Design, catalog: Catalog): NonNullable<WhatIf["invalidQuestions"]> {
