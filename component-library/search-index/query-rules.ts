@@ -4,6 +4,7 @@ import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatUtilization } from "#src/core/util/format.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import type { SearchIndexSettings } from "./settings.ts";
 
 /** Estimated fraction of expensive queries, such as leading wildcards or requests for page 10,000. */
@@ -28,7 +29,7 @@ export const queryOfDeath: FailureRule<SearchIndexSettings> = {
     const factor = 1 + (1 - demandUtilization) / (demandUtilization * expensiveQueryFraction);
     const saturatingQueryMs = factor * serviceTimeMs(settings);
     if (queryTimeoutMs !== null && queryTimeoutMs <= saturatingQueryMs) return null;
-    const suggestedTimeoutMs = floorToOneDigit(saturatingQueryMs / 2);
+    const suggestedTimeoutMs = Math.max(1, roundDown(saturatingQueryMs / 2, 1));
     return {
       title: `A few expensive queries can saturate ${node.name}`,
       budgetImpact: fails(expensiveQueryMinutesPerYear),
@@ -48,12 +49,6 @@ export const queryOfDeath: FailureRule<SearchIndexSettings> = {
     };
   },
 };
-
-/** Rounds down to one significant digit, with a minimum of 1. */
-function floorToOneDigit(ms: number): number {
-  const step = 10 ** Math.floor(Math.log10(ms));
-  return Math.max(1, Math.floor(ms / step) * step);
-}
 
 /** Load is imbalanced if the busiest node exceeds this multiple of the mean. */
 const imbalanceThreshold = 1.2;

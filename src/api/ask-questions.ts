@@ -1,9 +1,8 @@
 import { noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { formatMoney, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { questionsOf } from "#src/io/design-questions.ts";
@@ -27,7 +26,7 @@ export function formatQuestions(
       const metrics = [
         maxThroughputPerSecond === 0 ? inSentence(noLoadMeetsSlo) : !passed && "fails",
         !!maxThroughputPerSecond && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
-        monthlyCost !== null && `${formatTotal(monthlyCost, report.cost)}/month`,
+        monthlyCost !== null && `${formatMoney(monthlyCost, report.cost)}/month`,
         traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,
       ];
       return `    ${label}${isAssumed ? " (assumed)" : ""}: ${joinNonEmpty(metrics, ", ")}`;

@@ -197,10 +197,10 @@ test("a comparison fits the pane, lists new risks, and is accessible", async ({ 
       const clone = element.cloneNode(true) as HTMLElement;
       element.after(clone);
       const fill = (selector: string, text: string) => clone.querySelector(selector)?.replaceChildren(text);
-      fill("tbody td:nth-child(2) > *", "at least $486,000");
-      fill("tbody td:nth-child(3) > *", "at least $496,000");
+      fill("tbody td:nth-child(2) > *", "$486,000");
+      fill("tbody td:nth-child(3) > *", "$496,000");
       fill("tbody td:last-child > span", "62 times as much");
-      fill("fieldset label > span:last-child", "at least $9,600");
+      fill("fieldset label > span:last-child", "$9,600");
       const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
       const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
       const excess = right - clone.getBoundingClientRect().right;

@@ -3,10 +3,11 @@ import { catalog } from "#library/catalog.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { Prices } from "#src/core/design/prices.ts";
-import { costHeadline, formatTotalCost } from "#src/core/metrics/cost-text.ts";
+import { costHeadline } from "#src/core/metrics/cost-text.ts";
 import { formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { formatMoney } from "#src/core/util/format.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { client, reportOf } from "./design-reports.ts";
@@ -177,14 +178,17 @@ describe("the bill", () => {
       "1M responses × 1 MB × $0.09/GB = $90 (2024-09 price)",
     ]);
     expect(cost.monthlyTotal).toBeCloseTo(195, 0);
-    expect(formatTotalCost(cost)).toBe("$200");
+    expect(formatMoney(cost.monthlyTotal, cost)).toBe("$200");
     expect(costOf(text, "machine-cpu", { discount: 0.25, own: { "machine-cpu": 0.01 } })).toBeCloseTo(4 * 7.3, 6);
   });
 
   it("is a lower bound until every item has a price", () => {
     const text = "users reads 1k/month -> s3 with 0 GB of data: 0 B responses\nusers -> stripe";
-    expect(formatTotalCost(billOf(text))).toMatch(/^at least /);
-    expect(formatTotalCost(billOf("users 1k/month -> stripe ($0.30 per call)"))).toBe("$300");
+    expect(billOf(text).isLowerBound).toBe(true);
+    expect(billOf("users 1k/month -> stripe ($0.30 per call)")).toMatchObject({
+      isLowerBound: false,
+      monthlyTotal: expect.closeTo(300, 0),
+    });
   });
 
   it.each(["", "design (peakFactor: 4)\n"])("stores and bills the volume typed per day after “%s”", (prefix) => {

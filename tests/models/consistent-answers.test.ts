@@ -4,7 +4,7 @@ import { fixesTitle } from "#src/cli/analysis-summary.ts";
 import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/core/metrics/bottleneck-rows.ts";
-import { formatCostChange, formatTotalCost, overBudget } from "#src/core/metrics/cost-text.ts";
+import { overBudget } from "#src/core/metrics/cost-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
@@ -28,25 +28,18 @@ function outagesOf(text: string) {
 }
 
 describe("a cost that excludes something", () => {
-  it("is rounded down, unlike a complete one", () => {
-    expect(formatTotalCost({ isLowerBound: true }, 435_000)).toBe("at least $430,000");
-    expect(formatTotalCost({ isLowerBound: false }, 436_000)).toBe("$440,000");
-  });
-
-  it("gets a third digit if rounding down would exaggerate a change", () => {
-    const plan = (monthlyCost: number) => ({ monthlyCost, isCostLowerBound: true });
-    expect(formatCostChange(plan(430_400), plan(429_420))).toEqual(["at least $430,000", "at least $429,000"]);
-  });
-
   it("is the same in the tile and against the budget", () => {
     const sketch = sketchFrom(
       "users writes 1/s -> api x1\napi -> mailer: 100%\nmailer (external) $0.0113 per call\napi -> partner (external)",
     );
     const { design, report } = solve({ ...sketch, requirements: { ...sketch.requirements, monthlyBudget: 20_000 } });
     expect(report.cost.monthlyTotal).toBeGreaterThan(29_500);
-    expect(headlineTiles(design, report, null).cost).toMatchObject({ value: "$29,000", unit: "at least" });
-    expect(report.verdict.slos.map((slo) => formatSlo(design, slo)).join()).toContain("$29,000");
-    expect(overBudget(report)).toBe(9000);
+    expect(headlineTiles(design, report, null).cost).toMatchObject({
+      value: "$30,000",
+      exclusion: expect.stringMatching(/^Excludes partner/),
+    });
+    expect(report.verdict.slos.map((slo) => formatSlo(design, slo)).join()).toContain("$30,000");
+    expect(overBudget(report)).toBe(10_000);
   });
 });
 

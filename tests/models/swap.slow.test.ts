@@ -7,10 +7,10 @@ import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guara
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
-import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { resolveSwap, swapChoices } from "#src/core/planning/swap/swap-choices.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { type Change, variantOrProblems } from "#src/core/what-if/variant.ts";
@@ -84,7 +84,8 @@ test("equals a design that was drawn with the new product and the same data", ()
   expect([...swapped.nodes.values()].map(({ name }) => name)).toEqual(["Users", "API", "Orders DynamoDB"]);
   expect(nodeOf(swapped).settings).toEqual(nodeOf(drawn).settings);
   const { rows, notes } = answer(design, "dynamodb");
-  expect(rows.find(({ label }) => label === "Monthly cost")?.whatIf.text).toBe(formatTotalCost(solve(drawn).cost()));
+  const cost = solve(drawn).cost();
+  expect(rows.find(({ label }) => label === "Monthly cost")?.whatIf.text).toBe(formatMoney(cost.monthlyTotal, cost));
   expect(notes.join(" ")).toMatch(/don't carry over: .*capacity.*removes PgBouncer and Replica/);
 });
 
@@ -208,10 +209,10 @@ test("claims no cost change if only one product has a data size", () => {
   expect(notes.join(" ")).toContain("storage changes from an unknown size to");
 });
 
-test("shows the database's price as a lower bound if its pooler has none", () => {
+test("says that the database's price is incomplete if its pooler has none", () => {
   const costOf = (rest: string) =>
     answer(shop(rest), "dynamodb").rows.findLast(({ label }) => label === "Monthly cost")?.now.text;
-  expect(costOf("rds proxy -> orders postgres")).toBe(`at least ${costOf("orders postgres")}`);
+  expect(costOf("rds proxy -> orders postgres")).toBe(`${costOf("orders postgres")}, excluding unpriced items`);
 });
 
 test.each(["e2-small", "c2-standard-8"])("a swap to %s keeps the job time, as typing that machine does", (to) => {

@@ -215,10 +215,9 @@ describe.each(realisticDesigns.filter(({ id }) => id === "food"))("the report fo
   });
 
   test("has costs that add up to the total, within their three digits", () => {
-    const costs = rowsBelow("cost").map(([, cost = ""]) => Number(cost.replace("at least ", "").replace(/[$,]/g, "")));
-    // The total is a lower bound, so it's rounded down to two digits.
-    expect(rowsBelow("cost").at(-1)?.[1]).toContain("at least");
-    expect(costs.pop()).toBe(Math.floor((report.cost.monthlyTotal ?? 0) / 1000) * 1000);
+    const costs = rowsBelow("cost").map(([, cost = ""]) => Number(cost.replace(/[$,]/g, "")));
+    expect(costs.at(-1)).toBe(Math.round(sum(costs.slice(0, -1)) / 1000) * 1000);
+    expect(costs.pop()).toBe(Math.round((report.cost.monthlyTotal ?? 0) / 1000) * 1000);
     expect(sum(costs) / (report.cost.monthlyTotal ?? 0)).toBeCloseTo(1, 2);
   });
 });

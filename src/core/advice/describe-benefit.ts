@@ -19,9 +19,9 @@ import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { listMetricChanges, type MetricChange } from "#src/core/risks/metric-changes.ts";
 import { findById, joinNonEmpty, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
-import { formatMaxRate, roundDown } from "#src/core/util/format-limit.ts";
+import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { changeDigits } from "#src/core/util/precision.ts";
+import { changeDigits, roundDown } from "#src/core/util/precision.ts";
 
 /** A metric must change by this factor to be named as the benefit. */
 const minFactor = 1.05;

@@ -12,7 +12,6 @@ import {
   missedSlos,
   sloMetric,
 } from "#src/core/metrics/text/format-verdict.ts";
-import { roundUp } from "#src/core/remedies/raise-limits.ts";
 import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
@@ -28,6 +27,7 @@ import {
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatExactMoney, roundUp } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeRisk } from "./describe-benefit.ts";
 
@@ -154,7 +154,7 @@ function sloAdvice(
     if (node === undefined) return null;
     return {
       node: node.id,
-      title: `Cut ${formatMoney(overBudget(report))}/month, or raise the budget`,
+      title: `Cut ${formatExactMoney(overBudget(report))}/month, or raise the budget`,
       benefit: `${nodeName(design, node.id)} costs the most, at ${formatMoney(node.monthlyCost)}/month`,
     };
   }

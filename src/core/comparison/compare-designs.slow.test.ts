@@ -11,7 +11,7 @@ import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { compareDesigns, describeChanges } from "./compare-designs.ts";
 import type { ComparedVersion } from "./compared-version.ts";
-import { compareValues, comparisonDigits, toComparedValue } from "./metric-comparison.ts";
+import { compareValues } from "./metric-comparison.ts";
 
 const folder = "src/io/templates";
 
@@ -205,15 +205,15 @@ describe("compareDesigns metrics", () => {
 
 test.each([
   ["maxRate", 7872, 10_950, "7,870/s → 10,900/s, 39% more"],
-  ["maxRate", 1090, 4050, "1,090/s → 4,050/s, 3.7 times as much"],
+  ["maxRate", 1090, 4050, "1,000/s → 4,000/s, 4 times as much"],
   ["maxRate", 1010, 4050, "1,000/s → 4,000/s, 4 times as much"],
   ["money", 2939.25, 3078.89, "$2,940 → $3,080, $140 more"],
-  ["money", 2939.25, 5160, "$2,900 → $5,200, $2,200 more"],
+  ["money", 2939.25, 5160, "$2,900 → $5,200, $2,300 more"],
+  ["money", 45_120, 45_150, "$45,120 → $45,150, $30 more"],
+  ["minutes", 526, 200, "8.8 h → 3.3 h, 5.5 h less"],
   ["time", 144, 126, "144 ms → 126 ms, 18 ms faster"],
-] as const)("rounds the exact %s change from %d to %d, and shows values that agree with it", (unit, from, to, text) => {
-  const digits = comparisonDigits(unit, from, to);
-  const [before, after] = [toComparedValue(from, unit, digits), toComparedValue(to, unit, digits)];
-  const { difference } = compareValues(before, after, unit);
+] as const)("the %s change from %d to %d agrees with the displayed values", (unit, from, to, text) => {
+  const { before, after, difference } = compareValues(from, to, unit);
   expect(`${before.text} → ${after.text}, ${difference}`.replace(/\s/g, " ")).toBe(text);
 });
 

@@ -1,7 +1,8 @@
 import { totalUserCount } from "#src/core/compile/journey-rates.ts";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { excludedComponents } from "#src/core/metrics/cost-text.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { metricHeadingOf, metricUnitOf } from "#src/core/metrics/definitions/headline-metrics.ts";
 import {
@@ -19,13 +20,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { estimateDigits, latencyDigits } from "#src/core/util/precision.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ComparedValue } from "./metric-comparison.ts";
-import {
-  compareValues,
-  comparisonDigits,
-  formatDifference,
-  type MetricComparison,
-  toComparedValue,
-} from "./metric-comparison.ts";
+import { compareValues, type MetricComparison } from "./metric-comparison.ts";
 import { findSplitConsumers } from "./split-consumers.ts";
 
 type ValueOrReason = number | string;
@@ -41,22 +36,15 @@ export function compareMetrics(compared: VersionPair): readonly MetricComparison
 }
 
 function compareCost(compared: VersionPair): MetricComparison {
-  const row = compare(compared, "cost", { of: "cost", figure: "monthlyTotal" }, (version) =>
-    withReport(version, ({ cost }) => cost.monthlyTotal ?? "no prices available"),
+  const { design, report } = compared.after;
+  const unpriced = report === null ? [] : nodeNames(design, excludedComponents(report.cost).unpriced);
+  return compare(
+    compared,
+    "cost",
+    { of: "cost", figure: "monthlyTotal" },
+    (version) => withReport(version, ({ cost }) => cost.monthlyTotal ?? "no prices available"),
+    { note: unpriced.length === 0 ? null : `excluding ${formatNameList(unpriced)}` },
   );
-  const qualified = (side: "before" | "after"): MetricComparison["before"] => ({
-    ...row[side],
-    ...(row[side].value !== null && { text: formatTotalCost({ ...compared[side].report?.cost, digits: row.digits }) }),
-  });
-  const shown = { ...row, before: qualified("before"), after: qualified("after") };
-  const [from, to] = [row.before.value ?? 0, row.after.value ?? 0];
-  if (row.verdict !== "same" || Math.abs(to - from) < 1) return shown;
-  // A change has a price even if both totals round to the same amount.
-  return {
-    ...shown,
-    difference: formatDifference(metricUnitOf(row.metric), from, to),
-    verdict: to > from ? "worse" : "better",
-  };
 }
 
 /** Compares one journey's downtime. If the versions share no journey, each uses that of its availability tile. */
@@ -101,22 +89,14 @@ function compare(
   const unit = metricUnitOf(metric);
   const values = [find(before), find(after)] as const;
   const [from = null, to = null] = values.map((value) => (typeof value === "string" ? null : value));
-  const digits = Math.max(
-    comparisonDigits(unit, from, to),
-    tileDigits(before, metric, from),
-    tileDigits(after, metric, to),
-  );
-  const [previous, current] = [toComparedValue(values[0], unit, digits), toComparedValue(values[1], unit, digits)];
+  const digits = Math.max(tileDigits(before, metric, from), tileDigits(after, metric, to));
   return {
     id,
     metric,
     name: metricHeadingOf(metric),
     note: null,
     ...labels,
-    before: previous,
-    after: current,
-    digits,
-    ...compareValues(previous, current, unit),
+    ...compareValues(...values, unit, digits),
   };
 }
 

@@ -1,9 +1,9 @@
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
-import { formatNumber, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
+import { formatNumber, formatPercent, NO_VALUE, roundDurationMs } from "#src/core/util/format.ts";
 import { roundRateDown } from "#src/core/util/format-limit.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { changeDigits, estimateDigits } from "#src/core/util/precision.ts";
+import { estimateDigits, formatExactMoney, maxCostDigits, roundChange } from "#src/core/util/precision.ts";
 
 export interface ComparedValue {
   /** Infinity if unbounded. Null if unavailable, in which case `unavailableReason` is set. */
@@ -43,28 +43,23 @@ function formatRatio(before: number, after: number): string {
 /** Higher is better for capacity. Lower is better for latency, downtime, and cost. */
 const isCapacity = (unit: MetricUnit): boolean => unit === "maxRate";
 
-/** Returns three digits if two would make the values contradict the change that's shown beside them. */
-export function comparisonDigits(unit: MetricUnit, before: number | null, after: number | null): number {
-  if (before === null || after === null) return estimateDigits;
-  const round = isCapacity(unit) ? roundRateDown : roundToDigits;
-  const [from, to] = [round(before, estimateDigits), round(after, estimateDigits)];
-  const isOff = isCapacity(unit)
-    ? Math.abs(to / from / (after / before) - 1) > 0.03
-    : Math.abs((to - from) / (after - before) - 1) > 0.1;
-  // Downtime is displayed in several units, so its rounded minutes aren't what the table shows.
-  if (isOff && from !== to && unit !== "minutes") return 3;
-  return changeDigits((value, { digits }) => formatAmount(unit, value, digits), before, after, round);
+/** Rounds a value as it's displayed. */
+function roundingOf(unit: MetricUnit): typeof roundToDigits {
+  if (isCapacity(unit)) return roundRateDown;
+  if (unit === "minutes") return (minutes, digits) => roundDurationMs(minutes * 60_000, digits) / 60_000;
+  return unit === "time" ? roundDurationMs : roundToDigits;
 }
 
-/** Formats the change between two finite, unrounded values, such as "39 ms faster". */
-export function formatDifference(unit: MetricUnit, before: number, after: number): string {
+/** Formats the change between two finite, rounded values, such as "39 ms faster". */
+function formatDifference(unit: MetricUnit, before: number, after: number): string {
   if (isCapacity(unit)) return formatRatio(before, after);
   const [more, less] = unit === "time" ? ["slower", "faster"] : ["more", "less"];
-  return `${formatAmount(unit, Math.abs(after - before), estimateDigits)} ${after > before ? more : less}`;
+  const size = Math.abs(after - before);
+  return `${unit === "money" ? formatExactMoney(size) : formatAmount(unit, size)} ${after > before ? more : less}`;
 }
 
 /** Formats a metric value. A string argument is the reason that the value is unavailable. */
-export function toComparedValue(valueOrReason: number | string, unit: MetricUnit, digits: number): ComparedValue {
+function toComparedValue(valueOrReason: number | string, unit: MetricUnit, digits: number): ComparedValue {
   if (typeof valueOrReason === "string") return { value: null, text: NO_VALUE, unavailableReason: valueOrReason };
   return {
     value: valueOrReason,
@@ -73,16 +68,27 @@ export function toComparedValue(valueOrReason: number | string, unit: MetricUnit
   };
 }
 
+/** Formats two values, and the difference between them as they're displayed. */
 export function compareValues(
-  { value: before, text: beforeText }: ComparedValue,
-  { value: after, text: afterText }: ComparedValue,
+  from: number | string,
+  to: number | string,
   unit: MetricUnit,
-): Pick<MetricComparison, "difference" | "verdict"> {
-  if (before === null || after === null) return { difference: NO_VALUE, verdict: "unknown" };
-  if (beforeText === afterText || roundToDigits(before, 3) === roundToDigits(after, 3))
-    return { difference: "no change", verdict: "same" };
-  const verdict = after > before === isCapacity(unit) ? "better" : "worse";
-  if (before === Number.POSITIVE_INFINITY) return { difference: "lower", verdict };
-  if (after === Number.POSITIVE_INFINITY) return { difference: "higher", verdict };
-  return { difference: formatDifference(unit, before, after), verdict };
+  minDigits = estimateDigits,
+): Pick<MetricComparison, "before" | "after" | "digits" | "difference" | "verdict"> {
+  const withDigits = (digits: number) => ({
+    before: toComparedValue(from, unit, digits),
+    after: toComparedValue(to, unit, digits),
+    digits,
+  });
+  if (typeof from === "string" || typeof to === "string")
+    return { ...withDigits(minDigits), difference: NO_VALUE, verdict: "unknown" };
+  const verdict = to > from === isCapacity(unit) ? "better" : "worse";
+  if (Number.isFinite(from) !== Number.isFinite(to))
+    return { ...withDigits(minDigits), difference: to > from ? "higher" : "lower", verdict };
+  const round = roundingOf(unit);
+  const maxDigits = unit === "money" ? maxCostDigits(Math.max(from, to)) : 3;
+  const { digits } = roundChange(from, to, { minDigits, maxDigits, round });
+  const shown = withDigits(digits);
+  if (shown.before.text === shown.after.text) return { ...shown, difference: "no change", verdict: "same" };
+  return { ...shown, difference: formatDifference(unit, round(from, digits), round(to, digits)), verdict };
 }

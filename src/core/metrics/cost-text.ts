@@ -10,15 +10,13 @@ import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import { changePrecision, formatTotal, roundingOf, type TotalPrecision } from "#src/core/util/format-total.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { allDigits, estimateDigits, roundChange, roundedExcess } from "#src/core/util/precision.ts";
+import { estimateDigits, formatExactMoney, roundedExcess } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costLineTitle, costOwnerName, formatCostProduct } from "./definitions/cost-metrics.ts";
 
 interface PlannedCost {
   readonly monthlyCost: number | null;
-  readonly isCostLowerBound?: boolean;
   readonly costDigits?: number | undefined;
 }
 
@@ -77,70 +75,24 @@ export function formatCombinedProduct(lines: readonly CostLine[]): string | null
   );
 }
 
-/** Returns "at least" if the total leaves out an item, or else an empty string. */
-export function costQualifier({ isLowerBound }: TotalPrecision): string {
-  return isLowerBound ? "at least" : "";
-}
-
-/** Formats a total of the design: "$4,200" or "at least $4,200". */
-export function formatTotalCost(
-  cost: TotalPrecision & { readonly monthlyTotal?: number | null },
-  amount: number | null = cost.monthlyTotal ?? null,
-): string {
-  return `${amount === null ? "" : costQualifier(cost)} ${formatTotal(amount, cost)}`.trimStart();
-}
-
-export function plannedPrecision({ isCostLowerBound, costDigits }: PlannedCost): TotalPrecision {
-  return { isLowerBound: isCostLowerBound, digits: costDigits };
-}
-
 /** Formats a total of a plan or of one of its steps. */
-export function formatPlannedCost(plan: PlannedCost): string {
-  return formatTotalCost(plannedPrecision(plan), plan.monthlyCost);
+export function formatPlannedCost({ monthlyCost, costDigits = estimateDigits }: PlannedCost): string {
+  return formatMoney(monthlyCost, { digits: costDigits });
 }
 
-interface CostPair {
-  readonly before: string;
-  readonly after: string;
-  /** The difference of the two texts, such as "$51,000 more". Null if they're equal, or if one is missing. */
-  readonly difference: string | null;
-}
+export { formatCostDelta, formatCostPair } from "#src/core/util/precision.ts";
 
-/** Formats two totals that appear together. `minDigits` is the `digits` of their cost report. */
-export function formatCostPair(from: number | null, to: number | null, minDigits = estimateDigits): CostPair {
-  const { digits, difference } =
-    from === null || to === null ? { digits: minDigits, difference: 0 } : roundChange(from, to, minDigits);
-  const amount = formatMoney(Math.abs(difference), { digits: allDigits });
-  return {
-    before: formatMoney(from, { digits }),
-    after: formatMoney(to, { digits }),
-    difference: difference === 0 ? null : `${amount} ${difference > 0 ? "more" : "less"}`,
-  };
-}
-
-/** Formats the size of a change in cost that appears without its two totals, such as the price of a fix: "$1,200". */
-export function formatCostDelta(delta: number): string {
-  return formatMoney(Math.round(100 * Math.abs(delta)) / 100, { digits: estimateDigits });
-}
-
-export function formatCostChange(before: PlannedCost, after: PlannedCost): readonly string[] {
-  return [before, after].map((plan) =>
-    formatTotalCost(changePrecision(before.monthlyCost, after.monthlyCost, plannedPrecision(plan)), plan.monthlyCost),
-  );
-}
-
-/** Returns text such as "Costs at least $4,200/month, 62% from Orders DB (excludes OpenAI)". */
+/** Returns text such as "Costs about $4,200/month, 62% from Orders DB (excludes OpenAI)". */
 export function costHeadline(design: Design, report: HeadlineReport): string {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return "No component has a price yet";
   const [mostExpensive] = costsByElement(design, report);
   const excluded = excludedCosts(design, report);
   const exclusion = excluded === null ? "" : ` (excludes ${excluded})`;
-  if (mostExpensive === undefined)
-    return `Costs ${report.cost.isLowerBound ? formatTotalCost(report.cost) : "nothing"}${exclusion}`;
+  if (mostExpensive === undefined) return `Costs ${excluded === null ? "nothing" : "$0"}${exclusion}`;
   const percentage = formatPercent(mostExpensive.monthlyCost / monthlyTotal, { digits: 2 });
   const machines = formatAssumedMachines(report);
-  return `Costs ${costQualifier(report.cost) || "about"} ${formatTotal(monthlyTotal, report.cost)}/month${machines && ` assuming ${machines}`}, ${percentage} from ${mostExpensive.name}${exclusion}`;
+  return `Costs about ${formatMoney(monthlyTotal, report.cost)}/month${machines && ` assuming ${machines}`}, ${percentage} from ${mostExpensive.name}${exclusion}`;
 }
 
 /** Lists the costs and billing modes that the total omits. Returns an empty string if there are none. */
@@ -158,7 +110,7 @@ export function excludedComponents({ lines }: CostReport): Record<"unpriced" | "
 }
 
 /** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
-function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
+export function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
   const { unpriced, incomplete } = excludedComponents(cost);
   const namesOf = (ids: readonly string[]) => formatNameList(nodeNames(design, ids));
   const items = [
@@ -172,17 +124,17 @@ function excludedCosts(design: Design, { cost }: HeadlineReport): string | null 
 /** Returns the displayed monthly cost minus the budget, or null if either is missing. */
 export function overBudget({ verdict }: HeadlineReport): number | null {
   const slo = verdict.slos.find((result) => result.type === "budget");
-  return slo === undefined ? null : roundedExcess(slo.actual, slo.target, slo.digits, roundingOf(slo));
+  return slo === undefined ? null : roundedExcess(slo.actual, slo.target, slo.digits);
 }
 
 /** Describes whether the cost is within budget. Returns null if no budget is set. */
 export function formatBudgetStatus(design: Design, report: HeadlineReport): string | null {
   const over = overBudget(report);
   if (over === null) return null;
-  const budget = formatMoney(budgetOf(design));
+  const budget = formatExactMoney(budgetOf(design));
   return over > 0
-    ? `Exceeds the ${budget} budget by ${formatMoney(over)}.`
-    : `Within the ${budget} budget, with ${formatMoney(-over)} left.`;
+    ? `Exceeds the ${budget} budget by ${formatExactMoney(over)}.`
+    : `Within the ${budget} budget, with ${formatExactMoney(-over)} left.`;
 }
 
 export const vendorPricesTitle = "By vendor";
@@ -203,11 +155,10 @@ export function formatPriceLists({ lines, priceList }: CostReport): string {
 }
 
 /** Describes the price list and the load that the monthly cost assumes. */
-export function describeCostBasis({ cost, nodes }: AnalysisReport): string {
+export function describeCostBasis({ cost, verdict }: AnalysisReport): string {
   const discount = cost.lines.find((line) => line.discount !== undefined)?.discount;
   const commitment = discount === undefined ? "" : `, less ${formatPercent(discount)} for instances`;
-  const isOverloaded = nodes.some(({ demandUtilization }) => demandUtilization > 1);
-  const demand = isOverloaded ? " Usage includes the demand that overloaded components can't serve." : "";
+  const demand = verdict.overloaded ? " Usage includes the demand that overloaded components can't serve." : "";
   const rate =
     cost.peakFactor === 1
       ? "Usage is billed at the load shown because no peak factor is set"

@@ -5,12 +5,18 @@ import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { capitalize, formatMultiple, formatNumber, formatPercent, UNIT_SPACE } from "#src/core/util/format.ts";
+import {
+  capitalize,
+  formatMoney,
+  formatMultiple,
+  formatNumber,
+  formatPercent,
+  UNIT_SPACE,
+} from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
-import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
+import { costHeadline, costsByElement, excludedComponents, excludedCosts, formatBudgetStatus } from "./cost-text.ts";
 import { failedFractionOf, isFailing } from "./failed-requests.ts";
 import {
   failsBelowLimit,
@@ -249,10 +255,12 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
 function costTile(design: Design, report: HeadlineReport): MetricTile {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
+  const exclusions = excludedCosts(design, report);
   const tile = {
     label: labels.cost,
-    value: formatTotal(monthlyTotal, report.cost),
-    unit: costQualifier(report.cost),
+    value: formatMoney(monthlyTotal, report.cost),
+    unit: "",
+    ...(exclusions !== null && { exclusion: `Excludes ${exclusions}` }),
     metric: { of: "cost", figure: "monthlyTotal" } as const,
     description: `${costHeadline(design, report)}. ${formatBudgetStatus(design, report) ?? ""}`.trimEnd(),
   };

@@ -1,9 +1,6 @@
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, NO_VALUE } from "#src/core/util/format.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
-import { estimateDigits } from "#src/core/util/precision.ts";
-import { costQualifier } from "./cost-text.ts";
-import { doubledCostPrecision } from "./definitions/cost-metrics.ts";
+import { formatCostDelta, formatCostPair } from "#src/core/util/precision.ts";
 import type { MetricReference } from "./definitions/explain-metric.ts";
 
 /** One of the four key metrics at the top of the analysis pane. */
@@ -12,6 +9,8 @@ export interface MetricTile {
   readonly value: string;
   /** Empty if the value needs no separate unit. */
   readonly unit: string;
+  /** The items that the value leaves out: "Excludes Stripe". */
+  readonly exclusion?: string;
   /** The likely range, short enough for a tile: "likely 0.8 to 1.4". */
   readonly likely?: string;
   /** `likely` for views with more space: "30% chance of overload, otherwise likely 0.8 to 1.4 s". */
@@ -48,18 +47,18 @@ export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
   const { monthlyTotal, doubledMonthlyTotal, catchUpMonthlyCost } = cost;
   const label = verdict.overloaded ? "Resized for 2× traffic" : "At 2× traffic";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
-  const extra = doubledMonthlyTotal - monthlyTotal;
+  const { before, after, difference } = formatCostPair(monthlyTotal, doubledMonthlyTotal, cost.digits);
+  // A small difference needs more digits than the tile of today's cost shows.
+  const base = before === formatMoney(monthlyTotal, cost) ? "" : ` than ${before}`;
   const catchUp =
-    catchUpMonthlyCost >= 1
-      ? `, of which today's overload needs ${formatMoney(catchUpMonthlyCost, { digits: estimateDigits })}`
-      : "";
+    catchUpMonthlyCost >= 1 ? `, of which today's overload needs ${formatCostDelta(catchUpMonthlyCost)}` : "";
   return {
     label,
-    value: formatTotal(doubledMonthlyTotal, doubledCostPrecision(cost)),
-    unit: costQualifier(cost),
+    value: after,
+    unit: "",
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: extra > 0 ? `${formatMoney(extra, { digits: estimateDigits })} more per month${catchUp}` : "Same cost",
+    detail: difference === null ? "Same cost" : `${difference} per month${base}${catchUp}`,
     description:
       "Includes the usage, data growth, and instances that twice the load needs. Components that can't scale out keep their size.",
   };

@@ -6,8 +6,8 @@ import { serverPoolSize } from "#src/core/component-api/pooling.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
+import { roundUp } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { connectionUsage } from "./connection-limits.ts";
@@ -22,12 +22,6 @@ import { unitsId } from "./usages.ts";
 const maxConnections = 5000;
 
 const approval = "Needs the vendor's approval, which can take weeks, so agree on the final size early.";
-
-/** Rounds up to a whole number with two significant digits. */
-export function roundUp(value: number): number {
-  const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1);
-  return Math.ceil(value / unit - rounding) * unit;
-}
 
 /** Returns a node's rate limit as a unit to raise. Null if it has none, or if its managed service's units set it. */
 export function rateLimitOf(node: ResolvedNode): UnitControl | null {

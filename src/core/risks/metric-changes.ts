@@ -1,6 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -13,10 +12,9 @@ import {
   formatPercent,
   NO_VALUE,
 } from "#src/core/util/format.ts";
-import { formatMaxRate, formatMaxRateOf, roundDown } from "#src/core/util/format-limit.ts";
-import { changePrecision } from "#src/core/util/format-total.ts";
+import { formatMaxRate, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { changeDigits, formatLatencyChange } from "#src/core/util/precision.ts";
+import { changeDigits, formatCostPair, formatLatencyChange, roundDown } from "#src/core/util/precision.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
 import { impactMetricOf } from "./impact-metrics.ts";
 import { isSinglePoint, listedRisks } from "./listed-risks.ts";
@@ -87,9 +85,9 @@ export function listMetricChanges(design: Design, risk: Risk, change: ReportChan
   const rates = reports.map((report) =>
     limitsOf(report) === report && report.loadLimit === null ? "Unlimited" : formatMaxThroughput(report, rateDigits),
   );
-  const costs = reports.map(({ cost }) =>
-    formatTotalCost(changePrecision(change.before.cost.monthlyTotal, change.after.cost.monthlyTotal, cost)),
-  );
+  const { monthlyTotal, digits } = change.before.cost;
+  const totals = formatCostPair(monthlyTotal, change.after.cost.monthlyTotal, digits);
+  const costs = [totals.before, totals.after];
   return [
     ...ownMetricChange(risk, change),
     ...compareReports({ name: "Time to recover", format: formatDurationMs }, (report) => recoveryMsOf(report, risk)),

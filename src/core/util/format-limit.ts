@@ -1,16 +1,8 @@
 import { formatMultiple, formatRate, NO_VALUE, RATE_SCALES, UNIT_SPACE } from "./format.ts";
 import { roundToDigits } from "./numbers.ts";
-import { changeDigits, estimateDigits } from "./precision.ts";
+import { changeDigits, estimateDigits, roundDown } from "./precision.ts";
 
-/**
- * Rounds a limit down to `digits` significant digits so that it's never overstated. Ignores floating-point error below
- * 1e-9.
- */
-export function roundDown(limit: number, digits = 3): number {
-  if (!(limit > 0 && Number.isFinite(limit))) return limit;
-  const unit = 10 ** (Math.floor(Math.log10(limit)) - digits + 1);
-  return roundToDigits(Math.floor((limit / unit) * (1 + 1e-9)) * unit, digits);
-}
+export { roundDown };
 
 interface LimitOptions {
   readonly digits?: number | undefined;

@@ -14,7 +14,7 @@ const MINUS = "−";
 
 export interface FormatOptions {
   /** The number of significant digits, from 1 to 15. */
-  readonly digits?: number;
+  readonly digits?: number | undefined;
 }
 
 type Amount = number | null | undefined;
@@ -110,6 +110,12 @@ const DURATION_SCALES_MS: readonly Scale[] = [
   { from: 0.0001, factor: 0.001, unit: "µs" },
   { from: 0, factor: 0.000_001, unit: "ns" },
 ];
+
+/** Rounds a duration in the unit that displays it, such as hours. Returns milliseconds. */
+export function roundDurationMs(durationMs: number, digits: number): number {
+  const factor = DURATION_SCALES_MS.find(({ from }) => roundTo(durationMs, digits) >= from)?.factor ?? 1;
+  return roundTo(durationMs / factor, digits) * factor;
+}
 
 const NANOSECOND_MS = 1e-6;
 

@@ -1,20 +1,39 @@
-import { maxOf } from "./collections.ts";
-import { type FormatOptions, formatCompactDuration, formatDurationMs } from "./format.ts";
-import { roundToDigits } from "./numbers.ts";
+import { maxOf, sum, sumBy } from "./collections.ts";
+import { type FormatOptions, formatCompactDuration, formatDurationMs, formatMoney } from "./format.ts";
+import { clamp, roundToDigits } from "./numbers.ts";
+
+/**
+ * The rounding policy. Estimates round to the nearest value, limits round down, and needed sizes round up. A value
+ * gets more digits if it would otherwise contradict a target, difference, or total that's shown beside it.
+ */
 
 /** The significant digits of a result that depends on defaults or list prices. */
 export const estimateDigits = 2;
 
-/** Enough digits to print a number that's already rounded, or that the user entered. */
-export const allDigits = 10;
+const allDigits = 9;
 
 type Amount = number | null;
 type Format = (amount: Amount, options: FormatOptions) => string;
 type Slos = readonly { readonly ms: number }[];
 
+const floatError = 1e-9;
+
+/** Rounds a limit down, so that it's never overstated. */
+export function roundDown(limit: number, digits = 3): number {
+  if (!(limit > 0 && Number.isFinite(limit))) return limit;
+  const unit = 10 ** (Math.floor(Math.log10(limit)) - digits + 1);
+  return roundToDigits(Math.floor((limit / unit) * (1 + floatError)) * unit, digits);
+}
+
+/** Rounds a needed size up to a whole number with two significant digits. */
+export function roundUp(size: number): number {
+  const unit = 10 ** Math.max(0, Math.floor(Math.log10(size)) - 1);
+  return Math.ceil(size / unit - floatError) * unit;
+}
+
 /** Adds digits while a value looks equal to its maximum. A value that meets the maximum gets at most three. */
 export function digitsAgainst(format: Format, value: Amount, max: Amount, digits = estimateDigits): number {
-  if (value === null || max === null || digits >= (value > max ? 9 : 3)) return digits;
+  if (value === null || max === null || digits >= (value > max ? allDigits : 3)) return digits;
   return format(value, { digits }) === format(max, { digits }) ? digitsAgainst(format, value, max, digits + 1) : digits;
 }
 
@@ -27,33 +46,93 @@ export function changeDigits(format: Format, before: Amount, after: Amount, roun
   return isMisleading ? 3 : estimateDigits;
 }
 
-/** Two values and their difference, as they're displayed together. */
-export interface RoundedChange {
-  readonly before: number;
-  readonly after: number;
-  readonly difference: number;
+const isClose = (shown: number, exact: number): boolean => Math.abs(shown - exact) <= 0.1 * Math.abs(exact);
+
+/** Returns the fewest digits that pass the test, or else the most. */
+function fewestDigits(min: number, max: number, isEnough: (digits: number) => boolean): number {
+  return min >= max || isEnough(min) ? min : fewestDigits(min + 1, max, isEnough);
+}
+
+/** A cost gets extra digits only down to whole dollars. */
+export const maxCostDigits = (dollars: number): number => clamp(Math.ceil(Math.log10(Math.max(1, dollars))), 3, 6);
+
+interface ChangeOptions {
+  readonly minDigits: number;
+  readonly maxDigits: number;
+  readonly round?: typeof roundToDigits;
+}
+
+/** Returns the digits of two values, and their difference as displayed. It aims to be within 10% of the true one. */
+export function roundChange(
+  before: number,
+  after: number,
+  { minDigits, maxDigits, round = roundToDigits }: ChangeOptions,
+): { readonly digits: number; readonly difference: number } {
+  const differenceAt = (digits: number): number => round(after, digits) - round(before, digits);
+  const goal = differenceAt(maxDigits) === 0 ? 0 : after - before;
+  const digits = fewestDigits(minDigits, maxDigits, (each) => isClose(differenceAt(each), goal));
+  return { digits, difference: differenceAt(digits) };
+}
+
+/** Subtracts a target from a value as it's displayed. */
+export function roundedExcess(value: number, target: number, digits = estimateDigits): number {
+  return roundToDigits(value, digits) - target;
+}
+
+/** Returns the digits of a value that's shown with its distance from a target, such as a budget. */
+export function excessDigits(value: number, target: number, minDigits = estimateDigits): number {
+  const exact = value - target;
+  const excessAt = (digits: number): number => roundedExcess(value, target, digits);
+  const close = fewestDigits(minDigits, maxCostDigits(value), (digits) => isClose(excessAt(digits), exact));
+  return fewestDigits(close, allDigits, (digits) => excessAt(digits) > 0 === exact > 0);
+}
+
+/** Returns a function that rounds each of the costs, so that they add up to their total as far as its digits go. */
+export function costRowRounding(costs: readonly number[], totalDigits: number): (cost: number) => number {
+  function round(cost: number, digits: number): number {
+    if (cost < 1) return roundToDigits(cost, 3);
+    // Whole dollars keep a column aligned, so cents come last.
+    const decimals = digits < 6 ? 0 : 2;
+    return cost < 10 ** (digits - decimals) ? Number(cost.toFixed(decimals)) : roundToDigits(cost, digits);
+  }
+  const total = roundToDigits(sum(costs), totalDigits);
+  const digits = fewestDigits(3, 6, (each) => {
+    const shown = sumBy(costs, (cost) => round(cost, each));
+    return roundToDigits(shown, totalDigits) === total;
+  });
+  return (cost) => round(cost, digits);
+}
+
+/** Formats an amount that's already rounded, or that the user entered. */
+export const formatExactMoney = (amount: Amount): string => formatMoney(amount, { digits: allDigits });
+
+export interface CostPair {
   readonly digits: number;
+  readonly before: string;
+  readonly after: string;
+  /** The difference of the two texts, such as "$51,000 more". Null if they're equal, or if one is missing. */
+  readonly difference: string | null;
 }
 
-/**
- * Rounds two values to the fewest digits at which their difference is within 10% of the true one. A change below 0.1%
- * may round to none.
- */
-export function roundChange(from: number, to: number, digits = estimateDigits, maxDigits = 5): RoundedChange {
-  const before = roundToDigits(from, digits);
-  const after = roundToDigits(to, digits);
-  const difference = roundToDigits(after - before, 10);
-  const exact = to - from;
-  const isClose = Math.abs(difference - exact) <= 0.1 * Math.abs(exact);
-  const isNegligible = difference === 0 && Math.abs(exact) < 0.001 * Math.max(from, to);
-  if (isClose || isNegligible || digits >= maxDigits) return { before, after, difference, digits };
-  return roundChange(from, to, digits + 1, maxDigits);
+/** Formats two totals that appear together. `minDigits` is the `digits` of their cost report. */
+export function formatCostPair(from: number | null, to: number | null, minDigits = estimateDigits): CostPair {
+  const maxDigits = maxCostDigits(Math.max(from ?? 0, to ?? 0));
+  const { digits, difference } =
+    from === null || to === null
+      ? { digits: minDigits, difference: 0 }
+      : roundChange(from, to, { minDigits, maxDigits });
+  const amount = formatExactMoney(Math.abs(difference));
+  return {
+    digits,
+    before: formatMoney(from, { digits }),
+    after: formatMoney(to, { digits }),
+    difference: difference === 0 ? null : `${amount} ${difference > 0 ? "more" : "less"}`,
+  };
 }
 
-/** Subtracts from a total as it's displayed, so that the numbers add up, unless the result is off by 25% or more. */
-export function roundedExcess(total: number, base: number, digits = estimateDigits, round = roundToDigits): number {
-  const shown = round(total, digits) - base;
-  return Math.abs(shown / (total - base) - 1) < 0.25 ? shown : total - base;
+/** Formats the size of a change in cost that appears without its two totals, such as the price of a fix: "$1,200". */
+export function formatCostDelta(delta: number): string {
+  return formatMoney(Math.round(100 * Math.abs(delta)) / 100, { digits: estimateDigits });
 }
 
 export function latencyDigits(ms: Amount, slos: Slos = [], digits = estimateDigits): number {

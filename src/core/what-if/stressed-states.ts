@@ -2,7 +2,7 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, maxOf } from "#src/core/util/collections.ts";
-import { roundDown } from "#src/core/util/format-limit.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";

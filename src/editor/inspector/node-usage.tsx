@@ -70,7 +70,7 @@ export function NodeBill({ id, name }: { readonly id: string; readonly name: str
   if (report === null || lines.length === 0) return null;
   const cost = componentCost(report, id);
   const isPartial = lines.some(({ monthlyCost }) => monthlyCost === null);
-  const total = cost === null ? "No estimate" : `${isPartial ? "At least " : ""}${formatMoney(cost)}`;
+  const total = cost === null ? "No estimate" : formatMoney(cost);
   return (
     <InspectorGroup title="Monthly cost" summary={total}>
       <div className={styles["usage"]}>
@@ -94,6 +94,7 @@ export function NodeBill({ id, name }: { readonly id: string; readonly name: str
           strong
         >
           {total}
+          {cost !== null && isPartial ? ", excluding unpriced items" : ""}
         </MetricLink>
       </div>
     </InspectorGroup>

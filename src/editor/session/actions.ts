@@ -6,7 +6,7 @@ import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { excluding, idsOf } from "#src/core/util/collections.ts";
-import { roundDown } from "#src/core/util/format-limit.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import { metricsHiddenMessage } from "./metrics-visibility.ts";
 import { type PanePage, pageTitle } from "./pane-pages.ts";
 import type { Session, SessionState } from "./session.ts";

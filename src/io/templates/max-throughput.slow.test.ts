@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
-import { roundDown } from "#src/core/util/format-limit.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { templates } from "./templates.ts";
 

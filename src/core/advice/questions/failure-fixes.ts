@@ -14,8 +14,8 @@ import { failureOf } from "#src/core/risks/risk-failure.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { definedFields, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
-import { roundDown } from "#src/core/util/format-limit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { type CandidateFix, settingsFix } from "./capacity-fixes.ts";
 

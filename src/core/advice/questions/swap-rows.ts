@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { excludedComponents, formatTotalCost } from "#src/core/metrics/cost-text.ts";
+import { excludedComponents } from "#src/core/metrics/cost-text.ts";
 import {
   formatMaxThroughput,
   maxThroughputOf,
@@ -13,10 +13,9 @@ import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { AnswerCell, AnswerMark, AnswerRow } from "#src/core/results/what-if-answer.ts";
 import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
-import { changePrecision } from "#src/core/util/format-total.ts";
+import { formatMoney, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatLatency } from "#src/core/util/precision.ts";
+import { type CostPair, formatCostPair, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** A swap's states, with the metrics that the overview shows. */
@@ -107,13 +106,15 @@ export function swapRows(swap: SolvedSwap): readonly AnswerRow[] {
       )
       .filter(({ whatIf }, index) => index === 0 || whatIf.change !== undefined),
     row("Monthly cost", null, ({ report }) => [
-      formatTotalCost(changePrecision(before.report.cost.monthlyTotal, after.report.cost.monthlyTotal, report.cost)),
+      formatMoney(report.cost.monthlyTotal, costPairOf(swap)),
       ownCostOf(report, changed).isLowerBound ? Number.NaN : (report.cost.monthlyTotal ?? Number.NaN),
     ]),
     row("Monthly cost", name, ({ report }) => {
       const { amount, isLowerBound } = ownCostOf(report, changed);
-      const text = formatTotalCost({ isLowerBound, digits: 3 }, amount);
-      return isLowerBound ? [amount > 0 ? text : "No price", Number.NaN] : [text, amount];
+      const text = formatMoney(amount);
+      return isLowerBound
+        ? [amount > 0 ? `${text}, excluding unpriced items` : "No price", Number.NaN]
+        : [text, amount];
     }),
     row("Utilization", name, ({ design, report }) => {
       const node = busiestOf(report, target);
@@ -158,4 +159,8 @@ export function swapMarks({ changed, before, after }: SolvedSwap, to: string): r
     if (changed.includes(id)) return [{ node: id, role: "changed", label: to, utilization }];
     return [{ node: id, role: isWorse ? "affected" : null, label, utilization }];
   });
+}
+
+function costPairOf({ before, after }: Record<"before" | "after", { readonly report: AnalysisReport }>): CostPair {
+  return formatCostPair(before.report.cost.monthlyTotal, after.report.cost.monthlyTotal, before.report.cost.digits);
 }

@@ -1,8 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
-import { digitsAgainst, estimateDigits } from "#src/core/util/precision.ts";
+import { estimateDigits, excessDigits } from "#src/core/util/precision.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { defaultInputsOf } from "../default-inputs.ts";
 
@@ -21,17 +20,9 @@ export function limitDigitsOf(compiled: CompiledDesign): number {
 }
 
 /** Returns the significant digits of the monthly total. It's exact only if the user entered every cost. */
-export function costDigitsOf(
-  design: Design,
-  lines: readonly CostLine[],
-  total: number | null,
-  isLowerBound: boolean,
-): number {
+export function costDigitsOf(design: Design, lines: readonly CostLine[], total: number | null): number {
   const isEstimate = lines.some(({ resource, monthlyCost }) => resource !== null && (monthlyCost ?? 0) > 0);
-  return digitsAgainst(
-    (amount, options) => formatTotal(amount, { ...options, isLowerBound }),
-    total,
-    budgetOf(design),
-    isEstimate ? estimateDigits : 3,
-  );
+  const digits = isEstimate ? estimateDigits : 3;
+  const budget = budgetOf(design);
+  return total === null || budget === null ? digits : excessDigits(total, budget, digits);
 }

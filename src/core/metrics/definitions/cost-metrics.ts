@@ -17,8 +17,8 @@ import {
   formatPercent,
   inSentence,
 } from "#src/core/util/format.ts";
-import { changePrecision, formatTotal, type TotalPrecision } from "#src/core/util/format-total.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { formatCostPair } from "#src/core/util/precision.ts";
 import { setInDesign } from "./assumptions.ts";
 import type { Assumption, ExplanationContext } from "./explanation.ts";
 import { type MetricDefinition, metricsOf } from "./metric-definition.ts";
@@ -36,8 +36,9 @@ export function costOwnerName(design: Design, { id, of }: Pick<CostLine, "id" | 
 
 type Costs = AnalysisReport["cost"];
 
-export const doubledCostPrecision = (cost: Costs): TotalPrecision =>
-  changePrecision(cost.monthlyTotal, cost.doubledMonthlyTotal, cost);
+function formatDoubledCost({ monthlyTotal, doubledMonthlyTotal, digits }: Costs): string {
+  return formatCostPair(monthlyTotal, doubledMonthlyTotal, digits).after;
+}
 
 /** Itemizes a cost with the arithmetic and unit price of each line. */
 function itemized<Row>(linesOf: (row: Row, report: AnalysisReport) => readonly CostLine[]) {
@@ -61,7 +62,7 @@ export const costMetrics = metricsOf<Costs>()({
   monthlyTotal: {
     title: "monthly cost",
     unit: "money",
-    replacement: (cost) => formatTotal(cost.monthlyTotal, cost),
+    replacement: (cost) => formatMoney(cost.monthlyTotal, cost),
     formula: "The sum of quantity × price, with capacity as provisioned and usage at the average rate",
     substituted: ({ monthlyTotal, monthlyByUse, lines }) =>
       `${formatMoney(monthlyTotal)} = ${formatMoney((monthlyTotal ?? 0) - monthlyByUse)} for capacity + ${formatMoney(monthlyByUse)} for usage${formatMissingItems(lines)}`,
@@ -70,14 +71,14 @@ export const costMetrics = metricsOf<Costs>()({
   monthlyByUse: {
     title: "monthly usage cost",
     unit: "money",
-    replacement: (cost) => formatTotal(cost.monthlyByUse, cost),
+    replacement: (cost) => formatMoney(cost.monthlyByUse, cost),
     formula: "The sum of quantity × price for items billed by request, byte, or run time",
     ...itemized(({ lines }: Costs) => mostExpensiveItems(lines.filter(({ paidFor }) => paidFor === "use"))),
   },
   doubledMonthlyTotal: {
     title: "monthly cost at twice the load",
     unit: "money",
-    replacement: (cost) => formatTotal(cost.doubledMonthlyTotal, doubledCostPrecision(cost)),
+    replacement: formatDoubledCost,
     formula:
       "2 × usage + capacity, with enough instances to keep every component at or below 70% utilization at twice the load",
     substituted: ({ doubledMonthlyTotal, monthlyTotal }) =>

@@ -3,7 +3,8 @@ import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
-import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import { roundDown } from "#src/core/util/precision.ts";
 import { failedFractionOf } from "../failed-requests.ts";
 import {
   formatLoadMultiple,

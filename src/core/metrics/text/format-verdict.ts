@@ -17,7 +17,6 @@ import {
   formatRateOf,
   formatRoughDuration,
 } from "#src/core/util/format.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
@@ -57,7 +56,7 @@ export function formatSloValues(slo: SloResult): { readonly target: string; read
   if (isMissedByErrors(slo)) return { target, actual: `${formatPercent(slo.errorRate, { digits: 2 })} fail` };
   if (slo.actual === null) return { target, actual: slo.met ? "no traffic" : "unbounded" };
   if (slo.type === "latency") return { target, actual: formatLatency(slo.actual, [{ ms: slo.target }]) };
-  if (slo.type === "budget") return { target, actual: formatTotal(slo.actual, { digits, ...slo }) };
+  if (slo.type === "budget") return { target, actual: formatMoney(slo.actual, { digits, ...slo }) };
   const isDistinct = formatAvailability(slo.actual) !== formatAvailability(slo.target);
   return { target, actual: isDistinct ? formatAvailability(slo.actual) : format(slo.actual, { digits }) };
 }

@@ -226,22 +226,14 @@ function withRange(
   overloadChance = 0,
 ): MetricTile {
   const text = formatLikelyRange(metric, range, { value, text: tile.value });
-  // A cost's unit is "at least" if some items have no price.
-  const isPartial = metric === "monthlyCost" && tile.unit !== "" && text !== null;
-  const likelyInFull = formatLikely(isPartial ? `${text} for the priced items` : text, overloadChance);
+  const likelyInFull = formatLikely(text, overloadChance);
   if (likelyInFull === null || tile.value === NO_VALUE) return tile;
   // The tile already shows the unit, unless the ends have different ones.
   const unit = metric === "availability" ? "%" : `${UNIT_SPACE}${tile.unit.split(" ")[0]}`;
   const short = text?.endsWith(unit) && /^\S+ to /.test(text) ? text.slice(0, -unit.length) : text;
   // An availability range leaves no space for the chance.
   const chance = metric === "availability" && short !== null ? null : formatChance(overloadChance);
-  const likely = isPartial
-    ? `priced items: ${text.replace(/^(\$\d+),000( to \$\d+),000$/, "$1k$2k")}`
-    : chance === null
-      ? `likely ${short}`
-      : short === null || value === null
-        ? `${chance} chance of overload`
-        : `${short}, or overload (${chance})`;
+  const likely = chance === null ? `likely ${short}` : `${chance} chance of overload`;
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
   const ranged = { ...tile, likely, likelyInFull, description };

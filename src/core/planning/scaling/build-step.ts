@@ -7,7 +7,8 @@ import { isGradual, isRoutine, type Need, type Remedy } from "#src/core/remedies
 import { firstRemedy, ruledOutFor } from "#src/core/remedies/remedy-catalog.ts";
 import type { Trial } from "#src/core/remedies/usages.ts";
 import { ascending, groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
-import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { estimateDigits, roundDown } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { type AppliedRemedy, type Fit, fitLoad, type Search, type Sizer } from "./fit-load.ts";
@@ -25,10 +26,7 @@ interface History {
 }
 
 /** Rounds a load down to two significant digits. A plan's inputs don't justify more. */
-export function floorLoad(load: number): number {
-  const unit = 10 ** (Math.floor(Math.log10(load) + 1e-9) - 1);
-  return roundToDigits(Math.floor(load / unit + 1e-9) * unit, 2);
-}
+export const floorLoad = (load: number): number => roundDown(load, estimateDigits);
 
 /** Describes the step from the end of the previous one to a fit. */
 export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fit: Fit): Search<ScalingStep> {

@@ -2,7 +2,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
-import { costQualifier, formatPlannedCost, formatTotalCost, plannedPrecision } from "#src/core/metrics/cost-text.ts";
+import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
 import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
 import type { Resource } from "#src/core/remedies/usages.ts";
 import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
@@ -15,9 +15,14 @@ import {
   formatPercent,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { changePrecision, formatTotal, roundingOf } from "#src/core/util/format-total.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { changeDigits, formatLatency, roundedExcess } from "#src/core/util/precision.ts";
+import {
+  changeDigits,
+  formatCostPair,
+  formatExactMoney,
+  formatLatency,
+  roundedExcess,
+} from "#src/core/util/precision.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { formatRange, formatSizes, sizeFormatters } from "./format-sizes.ts";
 import type { Bottleneck, PlannedMove, RunnerUp, ScalingPlan, ScalingStep } from "./scaling-plan.ts";
@@ -171,7 +176,8 @@ export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string 
   const others = scaled.filter((id) => !moves.some(({ node }) => node === id)).length;
   const capacity = others === 0 ? "" : ` and more capacity for ${formatUnits(others, "other component")}`;
   const changes = moves.length === 0 ? "no architecture changes" : formatUnits(moves.length, "change") + capacity;
-  const cost = last.monthlyCost === null ? "" : `, for ${formatPlannedCost(last)}/month`;
+  const exclusion = last.isCostLowerBound ? ", excluding unpriced items" : "";
+  const cost = last.monthlyCost === null ? "" : `, for ${formatPlannedCost(last)}/month${exclusion}`;
   const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
   return stop === null
     ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}.${caveat}`
@@ -261,24 +267,23 @@ function formatStepDate(days: number | null, today: Date | undefined): string | 
 function formatStepCost(step: ScalingStep): string | null {
   if (step.monthlyCost === null) return null;
   const start = step.startingMonthlyCost ?? step.monthlyCost;
-  const precision = changePrecision(start, step.monthlyCost, plannedPrecision(step));
-  const range = formatRange(formatTotal(start, precision), formatTotal(step.monthlyCost, precision));
-  return `${range}/month ${costQualifier(precision)}`.trimEnd();
+  const { before, after } = formatCostPair(start, step.monthlyCost, step.costDigits);
+  return `${formatRange(before, after)}/month`;
 }
 
 function describeOverBudget(step: ScalingStep): string | null {
   const { design, monthlyCost, costDigits, toLoad } = step;
   const budget = budgetOf(design);
   if (budget === null || monthlyCost === null || monthlyCost <= budget) return null;
-  return `Exceeds the ${formatMoney(budget)} budget by ${formatMoney(roundedExcess(monthlyCost, budget, costDigits, roundingOf(plannedPrecision(step))))} at ${formatMultiple(toLoad)}.`;
+  return `Exceeds the ${formatMoney(budget)} budget by ${formatExactMoney(roundedExcess(monthlyCost, budget, costDigits))} at ${formatMultiple(toLoad)}.`;
 }
 
 function describeRunnerUp(runnerUp: RunnerUp, step: ScalingStep): string {
-  const precision = changePrecision(runnerUp.monthlyCost, runnerUp.chosenMonthlyCost, plannedPrecision(step));
+  const precision = formatCostPair(runnerUp.monthlyCost, runnerUp.chosenMonthlyCost, step.costDigits);
   const p99Digits = changeDigits(formatDurationMs, runnerUp.p99Ms, runnerUp.chosenP99Ms);
   const formatOption = (monthlyCost: number | null, p99Ms: number | null): string =>
     [
-      ...(monthlyCost === null ? [] : [`${formatTotalCost(precision, monthlyCost)}/month`]),
+      ...(monthlyCost === null ? [] : [`${formatMoney(monthlyCost, precision)}/month`]),
       ...(p99Ms === null ? [] : [`p99 ${formatLatency(p99Ms, [], p99Digits)}`]),
     ].join(" and ");
   const other = formatOption(runnerUp.monthlyCost, runnerUp.p99Ms);

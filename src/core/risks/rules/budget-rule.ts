@@ -1,6 +1,6 @@
-import { costsByElement, formatTotalCost, overBudget } from "#src/core/metrics/cost-text.ts";
+import { costsByElement, overBudget } from "#src/core/metrics/cost-text.ts";
 import { formatMoney } from "#src/core/util/format.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
+import { formatExactMoney } from "#src/core/util/precision.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** The monthly cost at this load exceeds the budget in the requirements. */
@@ -21,9 +21,9 @@ export const budgetRule: StructuralRule = {
         nodes: costs.filter(({ of }) => of === "node").slice(0, 1),
         at: [],
         budgetImpact: { journeys: new Map(), minutesPerYear: 0, overspent: (monthlyTotal - budget) / budget },
-        title: `Monthly cost is ${formatMoney(overBudget(report))} over budget`,
+        title: `Monthly cost is ${formatExactMoney(overBudget(report))} over budget`,
         evidence: { monthlyCost: monthlyTotal, monthlyBudget: budget, monthlyCostOfUse: monthlyByUse },
-        impact: `The design costs ${formatTotalCost(report.cost)}/month at this load, and the budget is ${formatMoney(budget)}. Usage-based charges are ${formatTotal(monthlyByUse, report.cost)}.`,
+        impact: `The design costs ${formatMoney(report.cost.monthlyTotal, report.cost)}/month at this load, and the budget is ${formatExactMoney(budget)}. Usage-based charges are ${formatMoney(monthlyByUse, report.cost)}.`,
         detection: "Forecast the monthly bill from the first few days.",
         response: "No requests are affected.",
         prevention:

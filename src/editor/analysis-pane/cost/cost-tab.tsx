@@ -8,7 +8,7 @@ import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
 import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
+import { formatExactMoney } from "#src/core/util/precision.ts";
 import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
@@ -85,7 +85,7 @@ function Total({ design, report }: ReportViewProps) {
         ) : (
           <>
             <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
-              {formatTotal(monthlyByUse, report.cost)}
+              {formatMoney(monthlyByUse, report.cost)}
             </MetricLink>{" "}
             is usage-based, not counting storage.
           </>
@@ -100,7 +100,7 @@ function Total({ design, report }: ReportViewProps) {
           Monthly budget{" "}
           {over === null ? null : (
             <small className={styles["budgetStatus"]} data-over={over > 0}>
-              {over > 0 ? `${formatMoney(over)} over` : `${formatMoney(-over)} left`}
+              {over > 0 ? `${formatExactMoney(over)} over` : `${formatExactMoney(-over)} left`}
             </small>
           )}
         </span>

@@ -3,8 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { formatThroughput, noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatRateOf } from "#src/core/util/format.ts";
-import { formatTotal } from "#src/core/util/format-total.ts";
+import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 interface Metric {
@@ -23,7 +22,7 @@ export function movedMetric(design: Design, report: HeadlineReport, { type, answ
   const cost: Metric = {
     title: "Monthly cost",
     read: (result) => result.monthlyCost,
-    format: (value) => formatTotal(value, report.cost),
+    format: (value) => formatMoney(value, report.cost),
   };
   const traffic: Metric = {
     title: `Traffic from ${edgeName(design, answers[0]?.result.traffic[0]?.edge ?? "")}`,

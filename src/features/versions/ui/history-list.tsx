@@ -1,7 +1,7 @@
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
+import { formatMoney } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
@@ -128,7 +128,7 @@ function Row({ version, isCurrent, isOldest, isSelected, group, onSelect }: RowP
         {report == null || report.cost.monthlyTotal === null ? null : (
           <>
             <VisuallyHidden>{", monthly cost "}</VisuallyHidden>
-            {formatTotalCost(report.cost)}
+            {formatMoney(report.cost.monthlyTotal, report.cost)}
           </>
         )}
       </span>

@@ -8,21 +8,19 @@ import {
   describeMissingCosts,
   formatBudgetStatus,
   formatCostExclusions,
-  formatTotalCost,
 } from "#src/core/metrics/cost-text.ts";
-import {
-  doubledCostPrecision,
-  formatCostProduct,
-  formatPriceStatus,
-} from "#src/core/metrics/definitions/cost-metrics.ts";
+import { formatCostProduct, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { descending, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
-import { inSentence } from "#src/core/util/format.ts";
+import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { formatCostPair } from "#src/core/util/precision.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable, text, titledList } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import { fontSizes } from "../page-layout.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
-import { costColumns, formatCost, journeyCostTable } from "../tables/cost-tables.ts";
+import { costColumnsOf, journeyCostTable } from "../tables/cost-tables.ts";
+
+const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(cost) : cost);
 
 /**
  * Sums the cost of identical components, most expensive first. Names a resource if it accounts for more than half of
@@ -63,9 +61,12 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
   const groups = costGroups({ design, report });
   const shown = groups.length === limit(6) + 1 ? groups : groups.slice(0, limit(6));
   const rest = groups.slice(shown.length);
+  const restCost = sumBy(rest, ({ cost }) => cost);
+  const rowCosts = [...shown.map(({ cost }) => ({ monthlyCost: cost })), { monthlyCost: restCost }];
+  const costColumns = costColumnsOf(report.cost, rowCosts);
   const row = (name: string, cost: number, mainResource = ""): readonly Cell[] => [
     name,
-    ...Object.values(costColumns(report.cost, cost)),
+    ...Object.values(costColumns(cost)),
     mainResource,
   ];
   return [
@@ -89,11 +90,14 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
                   sumBy(rest, ({ count }) => count),
                   "other",
                 ),
-                sumBy(rest, ({ cost }) => cost),
+                restCost,
                 describeLargest(rest, monthlyTotal),
               ),
             ]),
-        ["Total", formatTotalCost(report.cost)].map((content) => ({ text: content, isStrong: true })),
+        ["Total", formatMoney(report.cost.monthlyTotal, report.cost)].map((content) => ({
+          text: content,
+          isStrong: true,
+        })),
       ],
     ),
     ...caption(
@@ -101,7 +105,6 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
       formatCostExclusions(design, report),
       ...describeAssumedMachines(design, report),
       describeCostBasis(report),
-      "Rounded amounts may not add up.",
     ),
   ];
 }
@@ -110,13 +113,13 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
 export function journeyCostSection({ design, report }: ReportContext): Blocks {
   const { monthlyTotal, doubledMonthlyTotal } = report.cost;
   if (monthlyTotal === null || monthlyTotal === 0) return [];
-
+  const doubled = formatCostPair(monthlyTotal, doubledMonthlyTotal, report.cost.digits);
   return [
     heading(2, "Cost by journey"),
     ...text(
-      doubledMonthlyTotal === monthlyTotal
+      doubled.difference === null
         ? "Doubling the load costs nothing extra, because the instances have enough headroom."
-        : `Doubling the load costs ${formatTotalCost(doubledCostPrecision(report.cost), doubledMonthlyTotal)}/month, including the extra instances.`,
+        : `Doubling the load costs ${doubled.after}/month, including the extra instances.`,
     ),
     ...journeyCostTable({ design, report }),
     ...titledList("Excluded from the total", describeMissingCosts(design, report)),

@@ -1,6 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatCostChange } from "#src/core/metrics/cost-text.ts";
 import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
 import {
   describeChangeReason,
@@ -13,7 +12,7 @@ import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts
 import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
-import { formatLatencyChange } from "#src/core/util/precision.ts";
+import { formatCostPair, formatLatencyChange } from "#src/core/util/precision.ts";
 import { type Blocks, strong, titledList } from "../document.ts";
 import { changeCell, dataTable, type TableRow } from "./data-table.ts";
 
@@ -25,6 +24,7 @@ const formatMetCount = ({ slos }: Verdict): string => `${slos.filter(({ met }) =
 /** Shows a capacity plan's effect on SLOs, its changes, and the problems that scaling out can't fix. */
 export function capacityBlocks(design: Design, plan: InstancePlan): Blocks {
   const { before, after } = plan;
+  const costs = formatCostPair(before.monthlyCost, after.monthlyCost, after.costDigits);
   const row = (metric: string, [first = "", second = ""]: readonly string[]): TableRow => ({
     Metric: metric,
     Now: first,
@@ -37,7 +37,7 @@ export function capacityBlocks(design: Design, plan: InstancePlan): Blocks {
         "Saturates at",
         formatLimitChange(before.maxLoad, after.maxLoad, { digits: after.limitDigits, loads: [1, plan.load] }),
       ),
-      row("Monthly cost", formatCostChange(before, after)),
+      row("Monthly cost", [costs.before, costs.after]),
       ...(after.verdict.slos.length === 0
         ? []
         : [row("SLOs met", [before.verdict, after.verdict].map(formatMetCount))]),

@@ -11,8 +11,9 @@ import {
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
-import { capitalize, formatMoney, formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { familyName } from "#src/core/util/group-similar-rows.ts";
+import { costRowRounding, formatExactMoney } from "#src/core/util/precision.ts";
 import { type Blocks, caption } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
@@ -20,18 +21,24 @@ import { dataTable, metricCells, type TableRow } from "./data-table.ts";
 
 type Context = Pick<ReportContext, "design" | "report">;
 
-/** Whole dollars keep a column aligned. */
-export const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(cost) : cost);
+type CostColumns = (cost: number, metric?: MetricReference) => TableRow;
 
-/** Returns a monthly cost and its percentage of the total. `metric` explains the cost. */
-export function costColumns({ monthlyTotal }: CostReport, cost: number, metric?: MetricReference): TableRow {
-  const fraction = monthlyTotal ? cost / monthlyTotal : 0;
-  return {
-    "Monthly cost": { text: formatCost(cost), value: cost, metric, metricTitle: "monthly cost" },
-    "Percent of total": {
-      text: fraction > 0 && fraction < 0.01 ? "<1%" : formatPercent(Math.round(100 * fraction) / 100),
-      meter: fraction,
-    },
+/** Returns a function that formats a row's cost and its percentage of the total. `metric` explains the cost. */
+export function costColumnsOf(
+  { monthlyTotal, digits }: CostReport,
+  rows: readonly { readonly monthlyCost: number | null }[],
+): CostColumns {
+  const costs = rows.map(({ monthlyCost }) => monthlyCost ?? 0);
+  const round = costRowRounding(costs, digits);
+  return (cost, metric) => {
+    const fraction = monthlyTotal ? cost / monthlyTotal : 0;
+    return {
+      "Monthly cost": { text: formatExactMoney(round(cost)), value: cost, metric, metricTitle: "monthly cost" },
+      "Percent of total": {
+        text: fraction > 0 && fraction < 0.01 ? "<1%" : formatPercent(Math.round(100 * fraction) / 100),
+        meter: fraction,
+      },
+    };
   };
 }
 
@@ -49,6 +56,7 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
       : capitalize(formatPriceStatus(lines)),
     family: familyName(element.name),
   }));
+  const costColumns = costColumnsOf(report.cost, elements);
   return dataTable(
     "Components by monthly cost, highest first",
     groupIdenticalNodes(elements).map(({ name, all, row: { of, id, note, monthlyCost } }) => ({
@@ -57,7 +65,7 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
         note,
         [of === "node" ? "nodes" : "edges"]: idsOf(all),
       },
-      ...costColumns(report.cost, monthlyCost, {
+      ...costColumns(monthlyCost, {
         of: of === "node" ? "component-cost" : "edge-cost",
         id,
         figure: "monthlyCost",
@@ -67,12 +75,13 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
 }
 
 export function journeyCostTable({ design, report }: Context): Blocks {
+  const costColumns = costColumnsOf(report.cost, report.journeys);
   const rows = report.journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
     const { cell } = metricCells(journeyCostMetrics, journey, { of: "journey-cost", id: journey.id });
     return {
       Journey: journeyName(design, journey.id),
       "Per 1M requests": cell("costPerMillionRequests"),
-      ...costColumns(report.cost, journey.monthlyCost ?? 0, cell("monthlyCost").metric),
+      ...costColumns(journey.monthlyCost ?? 0, cell("monthlyCost").metric),
     };
   });
   return [
@@ -82,14 +91,16 @@ export function journeyCostTable({ design, report }: Context): Blocks {
 }
 
 export function resourceCostTable({ design, report }: Context): Blocks {
+  const resources = costsByResource(report);
+  const costColumns = costColumnsOf(report.cost, resources);
   return dataTable(
     "Resources by monthly cost, highest first",
-    costsByResource(report).map(({ title, lines, monthlyCost }) => ({
+    resources.map(({ title, lines, monthlyCost }) => ({
       Resource: {
         text: title,
         note: formatCombinedProduct(lines) ?? lines.map((line) => costOwnerName(design, line)).join(", "),
       },
-      ...costColumns(report.cost, monthlyCost),
+      ...costColumns(monthlyCost),
     })),
   );
 }

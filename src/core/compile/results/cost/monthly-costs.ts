@@ -88,7 +88,7 @@ export function costsAt(
     report: {
       priceList: prices?.list ?? defaultPriceList,
       monthlyTotal,
-      digits: costDigitsOf(design, lines, monthlyTotal, isLowerBound),
+      digits: costDigitsOf(design, lines, monthlyTotal),
       isLowerBound,
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,

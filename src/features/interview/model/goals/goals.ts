@@ -7,7 +7,13 @@ import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
-import { digitsAgainst, formatLatency, roundedExcess } from "#src/core/util/precision.ts";
+import {
+  digitsAgainst,
+  excessDigits,
+  formatExactMoney,
+  formatLatency,
+  roundedExcess,
+} from "#src/core/util/precision.ts";
 import type { CheckResult } from "../evaluation/evaluate-test.ts";
 import { promptQuestion } from "../questions/prompt-question.ts";
 import type { Condition, Question } from "../questions/question.ts";
@@ -117,8 +123,8 @@ export function describeGoalGap(goal: Goal, { holds, value, found }: CheckResult
     case "survives":
       return `${found}.`;
     case "costs": {
-      const digits = digitsAgainst(formatMoney, value, goal.amount);
-      return `The cost is ${formatMoney(value, { digits })}/month, ${formatMoney(roundedExcess(value, goal.amount, digits))} over the goal.`;
+      const digits = excessDigits(value, goal.amount);
+      return `The cost is ${formatMoney(value, { digits })}/month, ${formatExactMoney(roundedExcess(value, goal.amount, digits))} over the goal.`;
     }
     case "answers":
       return `The p99 latency is ${formatLatency(value, [{ ms: goal.amount }])}, ${formatDurationMs(roundedExcess(value, goal.amount, digitsAgainst(formatDurationMs, value, goal.amount)))} over the goal.`;

@@ -1,8 +1,7 @@
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCount, formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import { type AnalyzedDesign, roleOf } from "../../evaluation/analyzed-design.ts";
@@ -91,7 +90,7 @@ export const doubleLoadCostProbe: Probe = {
         ? "The cost less than doubles because some components already have headroom."
         : "There's little headroom, so cost grows with load.";
     return {
-      text: `Your design costs ${formatTotalCost(analyzed.report.cost)}/month at list prices. What does it cost at 2× the load, with every component below the utilization target?`,
+      text: `Your design costs ${formatMoney(analyzed.report.cost.monthlyTotal, analyzed.report.cost)}/month at list prices. What does it cost at 2× the load, with every component below the utilization target?`,
       weight: 0.25,
       answer: { type: "number", value: doubled, unit: "dollars", factor: 1.5 },
       worked:
