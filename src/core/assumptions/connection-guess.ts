@@ -115,7 +115,7 @@ export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeRe
         ? "Carries no traffic"
         : report === undefined
           ? ""
-          : `${target} receives ${formatRateOf(report.callsPerSecond)} from ${source}`,
+          : `${target} receives ${formatRateOf(report.demandPerSecond)} from ${source}`,
     alternatives: alternativesTo(design, edge, values),
   };
 }

@@ -1,4 +1,4 @@
-import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { descending, getOrCreate, indexById } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -91,25 +91,18 @@ function sortByRisk(guesses: readonly Guess[], { design, report }: SolvedState):
   const risk = (guess: Guess): number => {
     if (guess.type !== "connection") return guess.type === "rate" ? Number.MAX_VALUE : isMinor(guess) ? -2 : -1;
     const { source = "", target = "" } = design.edges.get(guess.record) ?? {};
-    return (nodes.get(source)?.arrivalsPerSecond ?? 0) / (nodes.get(target)?.capacityPerSecond || Number.MAX_VALUE);
+    return (nodes.get(source)?.demandPerSecond ?? 0) / (nodes.get(target)?.capacityPerSecond || Number.MAX_VALUE);
   };
   return guesses.toSorted(descending(risk));
-}
-
-function isOverCapacity({ demandUtilization }: NodeLoad): boolean {
-  return demandUtilization > 1;
 }
 
 function hasDifferentVerdict({ report }: SolvedState, trial: Variant): boolean {
   const { verdict, nodes, omitted } = report;
   // Utilization is much cheaper to compute than latency or availability, and it decides the verdict if there are no
   // SLOs.
-  const parts = trial.loads();
-  const isSaturated = parts.some(({ saturated }) => saturated);
-  if (isSaturated !== nodes.some(({ saturated }) => saturated)) return true;
-  // Also compare offered load with capacity, because a component over its quota rejects requests and never saturates.
-  if (parts.some(isOverCapacity) !== nodes.some(isOverCapacity)) return true;
-  if (isSaturated || verdict.slos.length === 0) return false;
+  const loads = trial.loads();
+  if ([isOverloaded, isThrottled].some((hasState) => loads.some(hasState) !== nodes.some(hasState))) return true;
+  if (loads.some(isOverloaded) || verdict.slos.length === 0) return false;
   // An SLO that was too expensive to evaluate counts as missed, which only another report reproduces.
   return (omitted === undefined ? trial.passes() : passesAsRead(trial.report().verdict)) !== passesAsRead(verdict);
 }

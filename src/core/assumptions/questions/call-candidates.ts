@@ -107,7 +107,7 @@ function shareCandidate(
   const [caller, callee] = nodeNames(design, [edge.source, edge.target]);
   const [condition = "always", cache = edge.source] = solved.condition.split(" of ");
   const incoming = callsAt(design, "target", edge.source);
-  const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.callsPerSecond;
+  const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.demandPerSecond;
   const ask = (question: string, doubt: number, answers: readonly Omit<AnsweredCall, "target">[]): Candidate => {
     const options = keyBy(
       answers.map((answer) => callOption(design, edge, { ...answer, isCount })),

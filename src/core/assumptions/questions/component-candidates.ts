@@ -104,15 +104,15 @@ function hitRatioCandidate(
   const isOpen = node?.guessed !== undefined && !("hitRatio" in userSettings(node)) && cache?.computed == null;
   if (!isOpen || kind.role !== "cache" || typeof assumed !== "number") return null;
   const misses = missCallsOf(design, report, id);
-  const missed = sumBy(misses, ({ callsPerSecond }) => callsPerSecond);
-  const requests = itemById(report.nodes, id)?.arrivalsPerSecond ?? 0;
+  const missed = sumBy(misses, ({ demandPerSecond }) => demandPerSecond);
+  const requests = itemById(report.nodes, id)?.demandPerSecond ?? 0;
   const isCdn = kind.id === "cdn";
   // A proxy caches only if the user says so.
   if (missed === 0 || (assumed === 0 && !isCdn)) return null;
   const ratios = unique([assumed, isCdn ? 0 : 0.8, 0.5, 0.95]).slice(0, 3);
   const impactAt = (ratio: number): number =>
     estimator.ofRates(
-      misses.map((edge) => [edge.id, edge.callsPerSecond * Math.max(0, 1 + (requests * (assumed - ratio)) / missed)]),
+      misses.map((edge) => [edge.id, edge.demandPerSecond * Math.max(0, 1 + (requests * (assumed - ratio)) / missed)]),
     );
   return {
     ...aboutNode("hit-ratio", id),

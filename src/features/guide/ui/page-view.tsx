@@ -141,9 +141,9 @@ function RelatedComponents({ kinds }: { readonly kinds: readonly string[] }) {
   );
 }
 
-function formatNodeMetrics({ arrivalsPerSecond, demandUtilization, cache, rateLimit }: NodeReport): string {
+function formatNodeMetrics({ demandPerSecond, demandUtilization, cache, rateLimit }: NodeReport): string {
   return [
-    formatRate(arrivalsPerSecond),
+    formatRate(demandPerSecond),
     `${formatUtilization(demandUtilization)} utilization`,
     ...(cache === undefined ? [] : [`${formatPercent(cache.hitRatio)} hit ratio`]),
     ...(rateLimit === null ? [] : [`${formatUtilization(rateLimit.utilization)} of rate limit`]),

@@ -1,8 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { capitalize, formatMoney, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { capitalize, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
-import { formatLatencyChange } from "#src/core/util/precision.ts";
+import { formatCostDelta, formatLatencyChange } from "#src/core/util/precision.ts";
 import type { OptimizationExperiment, SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { optimizations } from "./optimizations.ts";
 
@@ -19,7 +20,7 @@ export function formatExperimentName(design: Design, { optimization, node }: Opt
 }
 
 export function formatExperimentHeadline(design: Design, experiment: OptimizationExperiment): string {
-  const isStillOverloaded = experiment.verdict === "pays" && experiment.after.utilization >= 1;
+  const isStillOverloaded = experiment.verdict === "pays" && saturates(experiment.after.utilization);
   return `${formatExperimentName(design, experiment)} ${isStillOverloaded ? "helps but isn't enough" : verdictLabels[experiment.verdict]}`;
 }
 
@@ -47,11 +48,6 @@ export function describeExperimentEffects(
             formatLatencyChange(before.p99Ms, after.p99Ms).join(" → ").replaceAll(NO_VALUE, "unbounded"),
           ] as const,
         ]),
-    [
-      "monthly cost",
-      costDelta === null
-        ? "unknown"
-        : `${costDelta < 0 ? "−" : "+"} ${formatMoney(Math.abs(costDelta), { digits: 2 })}`,
-    ],
+    ["monthly cost", costDelta === null ? "unknown" : `${costDelta < 0 ? "−" : "+"} ${formatCostDelta(costDelta)}`],
   ];
 }

@@ -74,7 +74,7 @@ function findTargets(current: Variant): readonly Target[] {
   const targets = current.compiled.resolved.nodes.flatMap((node) => {
     const { id } = node.node;
     const nodeReport = loads.get(id);
-    if (isDerivedId(id) || nodeReport === undefined || nodeReport.arrivalsPerSecond === 0) return [];
+    if (isDerivedId(id) || nodeReport === undefined || nodeReport.demandPerSecond === 0) return [];
     const busiest = maxBy(
       report.journeys
         .map((journey) => ({

@@ -1,5 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
@@ -42,14 +43,14 @@ export function describeGivens(
     );
   if (!busiest || !normal) return givens.join(" ");
   const name = nodeName(design, normal.id);
-  const spare = Math.max(0, (busiest.capacityPerSecond ?? 0) - normal.arrivalsPerSecond);
-  if (normal.saturated) givens.push(`${name} is already overloaded.`);
+  const spare = Math.max(0, (busiest.capacityPerSecond ?? 0) - normal.demandPerSecond);
+  if (isOverloaded(normal)) givens.push(`${name} is already overloaded.`);
   else if (cache?.readsPerSecond && normal.id !== target)
     givens.push(
       `It was serving ${formatRateOf(cache.readsPerSecond * cache.hitRatio, "hits")}, and ${name} can handle ${formatRateOf(spare)} more.`,
     );
   // A third party's capacity is only assumed, so it matters only if it runs out.
-  else if (!isIn(design, normal.id, "external") || busiest.saturated)
+  else if (!isIn(design, normal.id, "external") || isOverloaded(busiest))
     givens.push(`${name} normally runs at ${formatUtilization(normal.demandUtilization)} utilization.`);
   return givens.join(" ");
 }

@@ -118,7 +118,7 @@ export function resolveEffect(
 /** Returns a node's utilization. For a group, returns the sum over its contents. */
 function utilizationOf(analyzed: AnalyzedDesign, id: string): number {
   const { design, report } = analyzed;
-  const own = itemById(report.nodes, id)?.offeredUtilization ?? 0;
+  const own = itemById(report.nodes, id)?.demandUtilization ?? 0;
   const inside = [...design.nodes.values()].filter(({ parent }) => parent === id);
   return inside.reduce((sum, node) => sum + utilizationOf(analyzed, node.id), own);
 }

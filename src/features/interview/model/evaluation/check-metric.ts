@@ -1,5 +1,8 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
+import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -13,7 +16,13 @@ import { describeOverload, findOverloadedNode, overloadFailure } from "./overloa
 import { flawRules } from "./sketch/find-flaws.ts";
 import { flawFailure } from "./sketch/preconditions.ts";
 
-const overloadSensitiveMetrics: ReadonlySet<QuestionMetricName> = new Set(["answered", "p50Ms", "p95Ms", "p99Ms"]);
+const overloadSensitiveMetrics: ReadonlySet<QuestionMetricName> = new Set([
+  "availability",
+  "answered",
+  "p50Ms",
+  "p95Ms",
+  "p99Ms",
+]);
 
 /** The relative tolerance for floating-point error. */
 const tolerance = 1e-9;
@@ -44,25 +53,36 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
   if (figure === "visits") return checkVisits(test, scenario, base);
   if (figure === "utilization") {
     const busiest = scenario.report.nodes.find(
-      ({ id, offeredUtilization }) => sourceIds.includes(id) && offeredUtilization === value,
+      ({ id, demandUtilization }) => sourceIds.includes(id) && demandUtilization === value,
     );
     const found = base.found.replace(
       "The busiest component",
       (text) => `${text}, ${nodeName(analyzed.design, busiest?.id ?? "")},`,
     );
-    return { ...base, found, ...(overload !== null && (value ?? 0) > 1 && overloadFailure(analyzed)) };
+    return {
+      ...base,
+      found,
+      ...(overload !== null && busiest !== undefined && isOverloaded(busiest) && overloadFailure(analyzed)),
+    };
   }
-  const journeyReport =
-    holds || !overloadSensitiveMetrics.has(figure) ? undefined : itemById(scenario.report.journeys, journey);
-  const overloaded = journeyReport && findOverloadedNode(scenario, journeyReport);
+  const journeyReport = overloadSensitiveMetrics.has(figure) ? itemById(scenario.report.journeys, journey) : undefined;
+  const outcome = journeyReport?.outcome ?? null;
+  // Availability covers only outages, and slow requests still succeed, so neither number shows every overload.
+  const hidesOverload = holds && (figure === "availability" || (figure === "answered" && isBacklogged(outcome)));
+  const overloaded =
+    journeyReport && (hidesOverload || (!holds && figure !== "availability"))
+      ? findOverloadedNode(scenario, journeyReport)
+      : undefined;
   if (overloaded === undefined)
     return holds || !figure.endsWith("Ms") || journey === undefined ? base : { ...base, cause: `latency ${journey}` };
   const cause = `${nodeName(analyzed.design, overloaded.id)} is overloaded`;
+  const effect = hidesOverload ? describeOutcome(outcome) : "latency grows without bound";
   return {
     ...base,
+    holds: false,
     at: unique([...sourceIds, overloaded.id]),
-    found: value === null ? `${name}${cause}, so latency grows without bound` : `${base.found} because ${cause}`,
-    ...(overload !== null && overloadFailure(analyzed, overloaded.id)),
+    found: hidesOverload || value === null ? `${name}${cause}, so ${effect}` : `${base.found} because ${cause}`,
+    ...(when === undefined && overloadFailure(analyzed, overloaded.id)),
   };
 }
 

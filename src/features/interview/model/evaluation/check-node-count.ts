@@ -92,7 +92,7 @@ function findReachedNodes(
   const syncIds = new Set(breakdown.filter(({ visits }) => visits > 0).map(({ node }) => node));
   if (reached === "waited-for") return syncIds;
   const activeTargets = (calls: readonly DesignEdge[]) =>
-    calls.map(({ target }) => target).filter((id) => itemById(report.nodes, id)?.arrivalsPerSecond);
+    calls.map(({ target }) => target).filter((id) => itemById(report.nodes, id)?.demandPerSecond);
   const asyncCalls = [...syncIds]
     .flatMap((id) => callsFrom(design, id))
     .filter(({ id, source }) => itemById(report.edges, id)?.mode === "asynchronous" || isIn(design, source, "broker"));

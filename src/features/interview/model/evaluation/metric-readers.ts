@@ -1,4 +1,5 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -86,8 +87,8 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
   answered: journeyMetric(
     (percentage) => `success rate is ${percentage}`,
     "share",
-    ({ completedPerSecond, offeredPerSecond }) =>
-      completedPerSecond === null || offeredPerSecond === 0 ? null : completedPerSecond / offeredPerSecond,
+    ({ outcome, offeredPerSecond }) =>
+      outcome === null || offeredPerSecond === 0 ? null : 1 - sharesOf(outcome).failed,
   ),
   maxLoad: {
     describe: (multiple) => `The design saturates at ${multiple}`,
@@ -136,7 +137,7 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
   utilization: nodeMetric(
     (percentage) => `The busiest component is at ${percentage} utilization`,
     "utilization",
-    (node) => (node.capacityPerSecond === null ? undefined : node.offeredUtilization),
+    (node) => (node.capacityPerSecond === null ? undefined : node.demandUtilization),
   ),
   capacityPerSecond: nodeMetric(
     (rate) => `The highest capacity is ${rate}`,

@@ -50,7 +50,7 @@ export function deriveRate({ design, report }: AnalyzedDesign, id: string): Deri
     return [{ rate: rate * (1 - hitRatio), text }];
   });
   const total = sumBy(terms, ({ rate }) => rate);
-  const ratePerSecond = itemById(withReplicaLoads(report.nodes), id)?.arrivalsPerSecond;
+  const ratePerSecond = itemById(withReplicaLoads(report.nodes), id)?.demandPerSecond;
   if (!ratePerSecond || errorFactor(total, ratePerSecond) > maxError) return null;
   const ratios = [...caches].map(([cache, ratio]) => `${formatPercent(ratio)} for ${nodeName(design, cache)}`);
   return {

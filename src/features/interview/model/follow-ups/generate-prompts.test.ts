@@ -74,7 +74,7 @@ test("skips outage questions if the design is overloaded", () => {
 test("correct answers match the analysis", () => {
   const { report, design } = reference;
   const nodeReport = (id: string) => report.nodes.find((node) => node.id === id);
-  expect(followUpById("rate-at links").answer).toMatchObject({ value: nodeReport("links")?.arrivalsPerSecond });
+  expect(followUpById("rate-at links").answer).toMatchObject({ value: nodeReport("links")?.demandPerSecond });
   expect(followUpById("double-cost").answer).toMatchObject({ value: report.cost.doubledMonthlyTotal });
   expect(followUpById("stopped-workers click-counter").answer).toMatchObject({
     value: nodeReport("click-counter")?.backlog?.outageMinute.drainMs,

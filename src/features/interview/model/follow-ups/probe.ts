@@ -1,5 +1,6 @@
 import { nodeNames } from "#src/core/design/names.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { excluding, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
@@ -43,9 +44,7 @@ export function runProbe({ id, dimension, generate }: Probe, analyzed: AnalyzedD
 
 /** Returns the nodes that receive traffic and have a finite capacity. */
 export const loadedNodes = ({ report }: AnalyzedDesign): readonly NodeReport[] =>
-  report.nodes.filter(
-    ({ arrivalsPerSecond, capacityPerSecond }) => arrivalsPerSecond > 0 && capacityPerSecond !== null,
-  );
+  report.nodes.filter(({ demandPerSecond, capacityPerSecond }) => demandPerSecond > 0 && capacityPerSecond !== null);
 
 /** Returns true if no journey blocks on an overloaded node. Outage questions have no meaningful answer otherwise. */
 export const servesAllJourneys = (analyzed: AnalyzedDesign): boolean =>
@@ -55,7 +54,7 @@ export const servesAllJourneys = (analyzed: AnalyzedDesign): boolean =>
 
 /** Returns true if every node, including async consumers, can handle peak load. */
 export const handlesPeakLoad = ({ report }: AnalyzedDesign): boolean =>
-  (report.maxLoad ?? 1) >= 1 && report.isUnsolved !== true;
+  !report.nodes.some(isOverloaded) && report.isUnsolved !== true;
 
 const maxOptions = 4;
 

@@ -4,11 +4,13 @@ import type { DesignEdge, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import { formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
@@ -16,7 +18,7 @@ import type { Impact } from "../../questions/curveball-schema.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
 import { isIn, namesOf, quoteJourney } from "../node-queries.ts";
-import { isOverloaded, overloadFailure } from "../overloaded-nodes.ts";
+import { overloadFailure } from "../overloaded-nodes.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { findStandby, isOptionalCache, isRead } from "./find-standby.ts";
 import { nodesOn, targetsOf } from "./find-targets.ts";
@@ -59,6 +61,8 @@ const journeyLabels: Readonly<Record<Impact, string>> = {
   slow: "Too slow",
   fails: "Requests fail",
 };
+
+const minGrowth = 1.05;
 
 const isOutage = ({ type, amount }: ScenarioEffect): boolean =>
   type === "down" ? amount === undefined : type === "errors" && (amount ?? 1) === 1;
@@ -103,15 +107,18 @@ export function assessImpact(
     (id) => used.includes(id) && !isOptionalCache(before, path, id),
   );
   // An overload that the failure doesn't cause fails the diagram's own conditions instead.
-  const isBusier = ({ id, demandUtilization }: NodeReport): boolean =>
-    demandUtilization > 1.05 * (itemById(before.report.nodes, id)?.demandUtilization ?? 0);
+  const isBusier = (node: NodeReport): boolean => {
+    const usual = itemById(before.report.nodes, node.id);
+    const fallsBehind = isOverloadedOrBlocked(node) && !(usual && isOverloadedOrBlocked(usual));
+    return fallsBehind || node.demandUtilization > minGrowth * (usual?.demandUtilization ?? 0);
+  };
   const running = after.nodes.filter(({ id }) => used.includes(ownerId(id)) && !down.includes(id));
   const standby = standbys.find(Boolean);
   // An overloaded component can't take over from another one.
   const failsAsStandby = (node: NodeReport): boolean =>
-    node.id === standby && !targetsOf(effects).includes(standby) && isOverloaded(node);
+    node.id === standby && !targetsOf(effects).includes(standby) && isOverloadedOrBlocked(node);
   const loaded = running.filter((node) => isBusier(node) || failsAsStandby(node));
-  const overloaded = loaded.filter(isOverloaded);
+  const overloaded = loaded.filter(isOverloadedOrBlocked);
   const blocking = overloaded.filter(({ id }) => required.has(ownerId(id)));
   const busiest = maxBy(blocking.length > 0 ? blocking : loaded, (node) => node.demandUtilization);
   const bottleneck = blocking.length > 0 ? busiest : undefined;
@@ -124,11 +131,11 @@ export function assessImpact(
       .filter(isBusier)
       .flatMap((node) => (targetsOf(effects).includes(ownerId(node.id)) ? [] : { ...markLoad(node), role: null })),
     ...after.journeys.flatMap(({ id, offeredPerSecond }) =>
-      offeredPerSecond > 1.05 * (itemById(before.report.journeys, id)?.offeredPerSecond ?? 0)
+      offeredPerSecond > minGrowth * (itemById(before.report.journeys, id)?.offeredPerSecond ?? 0)
         ? mark(design.journeys.get(id)?.source ?? "", "More traffic", "changed")
         : [],
     ),
-    ...loaded.filter((node) => node.demandUtilization > utilizationTarget).map(markLoad),
+    ...loaded.filter(({ state }) => state !== "ok").map(markLoad),
     ...path.nodes
       .slice(0, 1)
       .map((id) => mark(id, journeyLabels[verdict.impact], verdict.impact === "nothing" ? "changed" : "affected")),
@@ -136,7 +143,7 @@ export function assessImpact(
   ];
   const scaling =
     overloaded.length > 0 && down.length === 0
-      ? overloadFailure({ ...before, report: after }, busiest?.id).advice
+      ? overloadFailure({ ...before, report: after }, busiest?.blockedBy ?? busiest?.id).advice
       : undefined;
   return { ...verdict, journey, busiest: down.length === 0 ? busiest : undefined, scaling, marks };
 }
@@ -161,9 +168,6 @@ function follow({ design }: AnalyzedDesign, path: JourneyPath, matches: (edge: D
   );
 }
 
-const errorRateOf = ({ completedPerSecond, offeredPerSecond }: JourneyReport): number =>
-  1 - (completedPerSecond ?? 0) / offeredPerSecond;
-
 function findErrors({ before: { design }, effects, was, now, down, bottleneck, required }: Situation): Verdict | null {
   const name = quoteJourney(design, now.id);
   const fails = (found: string): Verdict => ({ impact: "fails", holds: false, found });
@@ -171,12 +175,15 @@ function findErrors({ before: { design }, effects, was, now, down, bottleneck, r
   if (needed && isIn(design, needed, "cache"))
     return fails(`${name} fails, because it needs ${nodeName(design, needed)} and has nothing to fall back on`);
   if (bottleneck && !needed)
-    return fails(`${nodeName(design, bottleneck.id)} is overloaded, so ${name} requests pile up and fail`);
+    return fails(
+      `${nodeName(design, bottleneck.blockedBy ?? bottleneck.id)} is overloaded, so ${name} requests pile up and fail`,
+    );
   const failure = effects[0]?.type === "slow" ? "time out" : "fail";
   const cause = needed ? `, because they need ${nodeName(design, needed)}` : "";
-  const errorRate = errorRateOf(now);
-  return errorRate > (needed ? 0 : errorRateOf(was)) + 0.005
-    ? fails(`${formatPercent(errorRate)} of ${name} requests ${failure}${cause}`)
+  // A result that isn't stable gives no reason to pass.
+  const [usual = 0, failed = 1] = [was, now].map(({ outcome }) => (outcome ? sharesOf(outcome).failed : undefined));
+  return failed > (needed ? 0 : usual) + 0.005
+    ? fails(`${formatShare(failed)} of ${name} requests ${failure}${cause}`)
     : null;
 }
 
@@ -206,7 +213,11 @@ function findStall({
   const canSkip = (id: string): boolean =>
     (accepts === "skip" || isRead(before, path)) && path.nodes.includes(id) && !isIn(design, id, "broker");
   const parked = targetsOf(effects).find((id) => isIn(design, standby, "broker") && !isIn(design, id, "broker"));
-  const stalled = parked ?? down.find((id) => !required.has(id) && !canSkip(id)) ?? overloaded[0]?.id;
+  const stalled =
+    parked ??
+    down.find((id) => !required.has(id) && !canSkip(id)) ??
+    overloaded.find(isOverloaded)?.id ??
+    overloaded[0]?.id;
   if (stalled === undefined) return null;
   const unbuffered = follow(before, path, ({ source }) => !isIn(design, source, "broker", "store"));
   const isQueued = stalled === parked || !unbuffered.has(stalled);

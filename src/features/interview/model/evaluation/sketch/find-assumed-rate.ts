@@ -3,10 +3,10 @@ import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { AnalyzedDesign, SketchFacts } from "../analyzed-design.ts";
 import type { CheckResult } from "../evaluate-test.ts";
 import { isIn, nodesOf } from "../node-queries.ts";
-import { isOverloaded } from "../overloaded-nodes.ts";
 
 /**
  * Returns an undecided result if every overload comes from assuming that each write makes a side call. That's a call to

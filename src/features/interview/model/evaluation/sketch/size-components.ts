@@ -122,8 +122,8 @@ function withElasticCapacity(node: DesignNode, utilization: number): DesignNode 
  * store depends on its data and replication more than on its request rate.
  */
 export function listSizes(assumed: AssumedDesign, report: AnalysisReport): readonly ComponentSize[] {
-  return report.nodes.flatMap(({ id, instances, arrivalsPerSecond: ratePerSecond, offeredUtilization }) => {
-    const [node, busy] = [assumed.design.nodes.get(id), offeredUtilization * (instances ?? 0)];
+  return report.nodes.flatMap(({ id, instances, demandPerSecond: ratePerSecond, demandUtilization }) => {
+    const [node, busy] = [assumed.design.nodes.get(id), demandUtilization * (instances ?? 0)];
     if (node === undefined || !isSizedByEngine(assumed, node) || !(busy > 0 && Number.isFinite(busy))) return [];
     return { node: id, instances: recommendInstances(busy), ratePerSecond, capacityPerInstance: ratePerSecond / busy };
   });

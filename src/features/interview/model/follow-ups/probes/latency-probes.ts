@@ -47,14 +47,14 @@ export const backlogDrainProbe: Probe = {
   dimension: "failure",
   from: "mid",
   generate: (analyzed) =>
-    loadedNodes(analyzed).flatMap(({ id, backlog, arrivalsPerSecond, capacityPerSecond }): ProbeResults => {
+    loadedNodes(analyzed).flatMap(({ id, backlog, demandPerSecond, capacityPerSecond }): ProbeResults => {
       const drainMs = backlog?.outageMinute.drainMs;
       // A server that also answers requests has no single backlog.
       if (backlog === null || backlog.limitedBy || !drainMs || isWaitedFor(analyzed, id)) return [];
       const name = nodeName(analyzed.design, id);
       return {
         of: id,
-        text: `${name} receives ${formatRateOf(arrivalsPerSecond, "msg")} and can process ${formatRateOf(capacityPerSecond, "msg")}. After a 1-minute outage, how long does the backlog take to drain?`,
+        text: `${name} receives ${formatRateOf(demandPerSecond, "msg")} and can process ${formatRateOf(capacityPerSecond, "msg")}. After a 1-minute outage, how long does the backlog take to drain?`,
         about: [id],
         weight: 0.3 + drainMs / 600_000,
         answer: { type: "number", value: drainMs, unit: "ms", factor: toleranceFactor },

@@ -1,5 +1,6 @@
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -54,14 +55,10 @@ export const requestRateProbe: Probe = {
   dimension: "numbers",
   from: "junior",
   generate(analyzed) {
-    const { design, report } = analyzed;
-    const overloaded = new Set(idsOf(report.nodes.filter(({ saturated }) => saturated)));
-    const hasOverloadedCaller = (id: string) =>
-      [...design.edges.values()].some(({ source, target }) => target === id && overloaded.has(source));
+    const { design } = analyzed;
     return loadedNodes(analyzed)
-      .filter(({ id }) => roleOf(analyzed, id) === "store" || roleOf(analyzed, id) === "external" || overloaded.has(id))
-      .filter((node) => !hasOverloadedCaller(node.id) && node.unclippedUtilization <= node.offeredUtilization * 1.01)
-      .flatMap(({ id, offeredUtilization }): ProbeResults => {
+      .filter((node) => ["store", "external"].includes(roleOf(analyzed, node.id) ?? "") || isOverloaded(node))
+      .flatMap(({ id, demandUtilization }): ProbeResults => {
         const derived = deriveRate(analyzed, id);
         // A sketch rarely says how async work is divided, such as among notification channels.
         if (derived === null || (analyzed.sketch !== null && !isWaitedFor(analyzed, id))) return [];
@@ -69,7 +66,7 @@ export const requestRateProbe: Probe = {
           of: id,
           text: `${derived.assumption}How many requests per second reach ${derived.receiver} at peak load?`,
           about: [id],
-          weight: 0.3 + 0.4 * Math.min(1, offeredUtilization),
+          weight: 0.3 + 0.4 * Math.min(1, demandUtilization),
           answer: { type: "number", value: derived.ratePerSecond, unit: "per second", factor: toleranceFactor },
           worked: `${nodeName(design, id)} receives ${derived.terms}.`,
         };
