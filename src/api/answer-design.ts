@@ -6,6 +6,7 @@ import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { DesignError } from "./design-error.ts";
 import { outagesWithAnswer } from "./options.ts";
+import { combinationsJson, outagesJson } from "./outages-json.ts";
 import { parseQuestion } from "./parse-question.ts";
 import { whatIfHeader } from "./results.ts";
 import { solveWithoutRisks } from "./solved-state.ts";
@@ -21,9 +22,14 @@ export function* answerDesign(design: Design, options: WhatIfOptions): Generator
   const answered = yield* answerQuestion(state, parseQuestion(state, options));
   if (!answered.ok)
     throw new DesignError([{ ...answered.problem, ...(options.swap !== undefined && { path: "swap" }) }]);
-  const { question, impact } = answered.value;
+  const { combinations, ...rest } = answered.value;
+  const { question, impact } = rest;
   const isSpike = "effects" in question && question.effects.some(({ type }) => type === "traffic");
-  const answer = { title: questionTitle(design, question), ...answered.value };
+  const answer = {
+    title: questionTitle(design, question),
+    ...rest,
+    ...(combinations && { combinations: combinationsJson(combinations) }),
+  };
   return { state, ...(isSpike && impact && { spike: impact }), answer };
 }
 
@@ -33,5 +39,5 @@ export function* withOutages(
   { first = outagesWithAnswer }: WhatIfOptions,
 ): Generator<Progress, Consequences & Answered, undefined> {
   const outages = yield* assessOutages(analysis, catalog, { load: report.load, withSpared: true, first, report });
-  return { ...whatIfHeader(design), ...answered, ...outages };
+  return { ...whatIfHeader(design), ...answered, ...outagesJson(analysis, outages) };
 }

@@ -21,6 +21,7 @@ import { DesignError as Refusal, throwInvalidValue, unwrapOrThrow } from "./desi
 import { drawDesign } from "./draw-design.ts";
 import { editDesign } from "./edit-design.ts";
 import { checkOptions, isIsoDate, today, toOpenOptions } from "./options.ts";
+import { outagesJson } from "./outages-json.ts";
 import { hasQuestion } from "./parse-question.ts";
 import { prepareWithScenario } from "./prepare.ts";
 import { printDesign } from "./print-design.ts";
@@ -77,7 +78,8 @@ export const whatIf: typeof Promised.whatIf = (file, options = {}) => {
   if (hasQuestion(options)) return runToEnd(withOutages(runToEnd(answerDesign(design, options)), options));
   const { load = 1, scenario, first = Number.POSITIVE_INFINITY } = options;
   const prepared = unwrapOrThrow(prepareWithScenario(design, scenario));
-  return { ...whatIfHeader(design), ...consequencesOf(prepared, catalog, { load, first, withSpared: true }) };
+  const outages = consequencesOf(prepared, catalog, { load, first, withSpared: true });
+  return { ...whatIfHeader(design), ...outagesJson(prepared, outages) };
 };
 
 export function plan(

@@ -4,6 +4,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
   type ChecklistItem,
@@ -69,13 +70,16 @@ export async function printDrills(
   });
   if (json) {
     const jsonDrills = drills.map(({ consequence: _, ...drill }) => drill);
-    const { solved } = outageAnalysis;
-    print(formatJson({ format: "plimsoll-drill", version: 1, load, solved, drills: jsonDrills, checklists }));
+    const { solved, isRelieved } = outageAnalysis;
+    print(
+      formatJson({ format: "plimsoll-drill", version: 1, load, solved, isRelieved, drills: jsonDrills, checklists }),
+    );
     return;
   }
   print(
     [
       formatSubject(design, load),
+      ...(outageAnalysis.isRelieved ? [asIfFixedNote] : []),
       ...drills.map((drill) => formatDrill(design, drill)),
       ...checklists.map(({ node, open, items }) => formatChecklist(nodeName(design, node), open, items)),
     ].join("\n\n"),

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { answerDesign, withOutages } from "#src/api/answer-design.ts";
+import { outagesJson } from "#src/api/outages-json.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
 import { formatSubject } from "#src/api/prepare.ts";
 import { whatIfHeader } from "#src/api/results.ts";
@@ -10,6 +11,7 @@ import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { definedFields, excluding } from "#src/core/util/collections.ts";
 import {
   describeConsequence,
@@ -75,7 +77,11 @@ function printOutages(file: string, design: Design, options: WhatIfCommandOption
     ...definedFields({ first: options.first }),
   });
   const result = withProgress("Analyzing outages", outages);
-  print(options.json ? formatJson({ ...whatIfHeader(design), ...result }) : formatSummary(design, result));
+  print(
+    options.json
+      ? formatJson({ ...whatIfHeader(design), ...outagesJson(analysis, result) })
+      : formatSummary(design, result),
+  );
   const gap = findCheckGap(analysis, result);
   if (options.check && gap !== null) printToStderr(`${file}: --check failed, because ${gap}`);
   return gap !== null || likelyOutages(result).some(({ verdict }) => verdict === "lost");
@@ -100,6 +106,7 @@ function formatSummary(design: Design, result: WhatIf): string {
     ...text(formatSubject(design, result.load)),
     ...invalidQuestions.flatMap(({ message }) => text(`Error: ${message} Repair or delete it.`)),
     ...text(`${formatWhatIfHeadline(result)}.`),
+    ...text(result.isRelieved ? asIfFixedNote : ""),
     ...nameLine("Single points of failure", excluding(singlePoints, managedServices)),
     ...nameLine("Managed services and vendors", managedServices),
     ...outageTable(design, result, sortByImpact(outages)),

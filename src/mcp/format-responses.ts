@@ -3,6 +3,7 @@ import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
+import { consequenceJson } from "#src/api/outages-json.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { allWarnings } from "#src/api/read-warnings.ts";
 import { simulationTable } from "#src/api/simulation-summary.ts";
@@ -27,9 +28,11 @@ import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-desi
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikelyLines } from "#src/core/metrics/text/likely-text.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount } from "#src/core/risks/open-risks.ts";
+import { describeNoRisks, riskListNote } from "#src/core/risks/risk-notes.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
@@ -114,12 +117,13 @@ export function formatAnalysisResponse(
       ),
     ...formatLikelyLines(design, report, likely, { calibrator: "calibrate_design", withAllInputs: isDetailed }),
     entries.length === 0
-      ? "No open risks."
+      ? describeNoRisks(report)
       : listsAll
         ? `Risks (${entries.length}), with related ones indented:`
         : top.length < entries.length
           ? `Top ${maxRisks} of ${formatRiskCount(entries.length)}. Pass "allRisks" for the rest.`
           : `${formatRiskCount(entries.length)}.`,
+    ...[riskListNote(report)].filter(Boolean),
     ...(listsAll ? entries : top).flatMap((entry) =>
       (listsAll ? membersOf(entry) : [entry]).map((risk, index) => {
         const remedy = formatFix(risk.fix) || (risk.prevention && `Prevention: ${risk.prevention}`);
@@ -236,12 +240,13 @@ export function formatWhatIfResponse(
     ...invalidQuestions.map(({ message }) => `Error: ${message}`),
     ...(without === undefined ? [`${formatWhatIfHeadline(result)}.`] : []),
     analyticModelNote,
+    ...(result.isRelieved ? [asIfFixedNote] : []),
     ...reported.map(
       (consequence) =>
         `If ${formatOutageName(design, consequence.loss)} fails: ${describeConsequence(design, consequence).join(" ")}`,
     ),
   ];
-  const outages = reported.map(({ loss, verdict, failedPerSecond, recoveryMs }) => ({
+  const outages = reported.map(consequenceJson).map(({ loss, verdict, failedPerSecond, recoveryMs }) => ({
     target: loss.target,
     verdict,
     failedPerSecond,

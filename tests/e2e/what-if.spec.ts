@@ -97,7 +97,6 @@ test("a spike can be fixed, and a cache failure can be inspected and saved", asy
     await page.getByRole("radio", { name: "All instances" }).check({ force: true });
     const row = page.getByRole("row", { name: /^Link cache/ });
     await row.press("Enter");
-    await blastRadius.getByRole("button", { name: "Outage details" }).click();
     await expect(blastRadius).toContainText("Follow a link is down");
     // Each of the four shards can serve 5,600 req/s and receives 9,550 req/s.
     await expect.poll(() => utilization(page, "Links DB"), slow).toBeCloseTo(171, 0);

@@ -20,7 +20,6 @@ test("spreads a design over three zones and shows a zone outage in five actions"
   await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/3 nodes, 3 zones/);
   await rows.first().click();
   await expect.poll(() => utilization(page, "Elasticsearch"), { timeout: 30_000 }).toBeCloseTo(125, 0);
-  await blastRadius.getByRole("button", { name: "Outage details" }).click();
   await expect(blastRadius).toContainText("Down until the zone recovers");
 
   await blastRadius.getByRole("button", { name: /^What fails/ }).click();

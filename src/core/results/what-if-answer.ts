@@ -1,6 +1,7 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { DesignQuestion } from "#src/core/design/design-question.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import type { OutcomeChange, OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
 
 /** A spike has only traffic effects. A failure has any others, and can include traffic. */
 export type WhatIfQuestion =
@@ -11,7 +12,7 @@ export type WhatIfQuestion =
 export interface WhatIfAnswer {
   readonly question: WhatIfQuestion;
   readonly outcome: "good" | "warning" | "bad";
-  /** With a space between them, the result and its reason form one sentence. The reason can be empty. */
+  /** With a space between them, the result and its reason form the lead. The reason can be empty. */
   readonly result: string;
   readonly reason: string;
   readonly rows: readonly AnswerRow[];
@@ -49,9 +50,11 @@ export interface AnswerCell {
 export interface AnswerMark {
   readonly node: string;
   readonly role: "cause" | "affected" | "changed" | null;
-  /** For example, "480% util", "79% fail", or "Down". */
+  /** For example, "48% busy", "79% fail", or "Down". */
   readonly label: string;
   readonly utilization: number | null;
+  /** Set if `utilization` counts only the traffic that reaches the component, as in a spike or a failure. */
+  readonly isFlow?: true;
   /** The instance count that `utilization` is for, if the component scales out. */
   readonly scaledTo?: number;
 }
@@ -70,15 +73,22 @@ export interface AnswerList {
   readonly items: readonly { readonly text: string; readonly question?: WhatIfQuestion }[];
 }
 
-/** The totals of a spike or a failure, from its start until the design recovers. */
-export interface TimedImpact {
+/**
+ * The totals of a spike or a failure, from its start until the design recovers. `before` is normal operation, and `after`
+ * is the mean over the period of `requests`.
+ */
+export interface TimedImpact extends OutcomeChange {
+  /** Set for an outage of an overloaded design. All values then assume that the overload is fixed. */
+  readonly isRelieved?: true;
   /** From the start of the first effect to the end of the last. */
   readonly durationMs: number;
   /** The requests sent in `durationMs`, and afterward while more than 1% fail. */
   readonly requests: number;
   /** Errors and timeouts beyond the normal error rate, including those during recovery. */
   readonly failedRequests: number;
-  /** The most messages and requests that are queued at one time. */
+  /** Requests that succeed after waiting in a backlog, including those during recovery. */
+  readonly slowRequests: number;
+  /** The most messages and requests that are queued at one time. A topic counts its largest lag. */
   readonly peakBacklog: number;
   /** From the end of the last effect until every backlog is gone. Null if the design doesn't recover by itself. */
   readonly recoveryMs: number | null;
@@ -112,10 +122,11 @@ export interface TimedImpact {
   readonly timeline: readonly { readonly atMs: number; readonly backlog: number; readonly failedPerSecond: number }[];
 }
 
-export interface TimedJourney {
+export interface TimedJourney extends OutcomeChange {
   readonly id: string;
   readonly requests: number;
   readonly failedRequests: number;
+  readonly slowRequests: number;
   /** `isDown` is the state after any failover. The p99 is null if requests time out, or the journey is down. */
   readonly isDown: boolean;
   readonly p99Ms: number | null;
@@ -136,14 +147,11 @@ export interface FailureCombinations {
 }
 
 /** One failure, or two that overlap, and the impact after any failover. */
-export interface HarmfulFailure {
+export interface HarmfulFailure extends OutcomeChange {
   /** Each `forMs` is the mean time until the first repair. */
   readonly effects: readonly ScenarioEffect[];
   readonly timesPerYear: number;
-  readonly failedPerSecond: number;
   /** Most failed requests first. Empty if the harm is that the design never recovers from a failover. */
-  readonly journeys: readonly { readonly id: string; readonly errorRate: number; readonly missesLatencySlo: boolean }[];
+  readonly journeys: readonly (OutcomeChange & { readonly id: string; readonly missesLatencySlo: boolean })[];
   readonly overloaded: readonly string[];
-  /** True if some of the failed requests get no error, but are stuck in an unbounded queue. */
-  readonly stalls: boolean;
 }

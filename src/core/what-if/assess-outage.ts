@@ -6,12 +6,21 @@ import { unitsIn } from "#src/core/compile/resolve/zone-placement.ts";
 import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { findById, sumBy, unique } from "#src/core/util/collections.ts";
 import { computeBacklogs } from "./backlogs.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
 import { computeDataLoss } from "./data-loss.ts";
-import { affectedJourneys, computeJourneyImpacts, shardErrorRates, slowestOf, totalChange } from "./journey-impact.ts";
+import {
+  affectedJourneys,
+  computeJourneyImpacts,
+  hasOutcomes,
+  shardErrorRates,
+  slowestOf,
+  totalChange,
+} from "./journey-impact.ts";
 import { computeCallImpact, computeLoadImpact } from "./load-impact.ts";
 import type { Outage } from "./outage.ts";
 import type {
@@ -21,6 +30,7 @@ import type {
   JourneyConsequence,
   RecoveryDelay,
 } from "./outage-impact-types.ts";
+import { isWorse } from "./outcome-change.ts";
 import { computeRecoveryDelay, longestOf } from "./recovery-delay.ts";
 import { type SettledCascade, settleCascade, withFailures } from "./settle-cascade.ts";
 import { undetectedErrorRate } from "./undetected-error-rate.ts";
@@ -44,7 +54,6 @@ export function noImpact(baseline: Baseline, outage: Outage): Consequence {
     ...totalChange(baseline, []),
     loss: outage,
     verdict: "fine",
-    failedPerSecond: 0,
     journeys: [],
     interruption: null,
     slowest: null,
@@ -73,29 +82,26 @@ export function assessOutage(
   outage: Outage,
   { isOneOff = false, mergesFailovers = false, countsUndetected = false } = {},
 ): Consequence | null {
-  const { analysis, catalog, load, nodes } = baseline;
+  const { analysis, catalog, load } = baseline;
   const variant = evaluateEffects(analysis, catalog, outage.effects, load, isOneOff);
-  if (variant === null) return null;
+  if (variant === null || !hasOutcomes(baseline.solution)) return null;
   const { state } = variant.compiled;
-  const wasSaturated = (node: string): boolean => nodes.get(node)?.saturated === true;
-  const initial = settleCascade(variant, catalog, wasSaturated);
+  const initial = settle(variant, catalog);
   if (initial === null) return null;
   const failovers = failoverTimes(analysis.compiled.resolved, state, outage);
   const settleAfter = (afterMs: number, checks: Detections = []) => {
     const finished = failovers.filter(([, ms]) => ms <= afterMs);
     const undetected = checks.filter(([, ms]) => ms > afterMs);
     if (finished.length + undetected.length === 0) return initial;
-    return settleCascade(
-      withFailures(variant, catalog, stateAfter(state, finished, undetected)),
-      catalog,
-      wasSaturated,
-    );
+    return settle(withFailures(variant, catalog, stateAfter(state, finished, undetected)), catalog);
   };
   const firstJourneys = computeJourneyImpacts(baseline, initial, shardErrorRates(baseline, outage, initial));
   const impactsIn = (during: SettledCascade) =>
     during === initial ? firstJourneys : computeJourneyImpacts(baseline, during);
   // An instance's failover restores normal operation.
-  const lasting = failovers.length > 0 && outage.scope === "instance" ? null : settleAfter(Number.POSITIVE_INFINITY);
+  const isRestored = failovers.length > 0 && outage.scope === "instance";
+  const lasting = isRestored ? null : settleAfter(Number.POSITIVE_INFINITY);
+  if (lasting === null && !isRestored) return null;
   const journeys = lasting === null ? [] : impactsIn(lasting);
   const phasesUntil = (endsMs: readonly number[], checks?: Detections): FailoverPhase =>
     combinePhases(
@@ -135,7 +141,6 @@ export function assessOutage(
         ? { fullestNext: busiestAtBaseline(baseline, outage, "affected") }
         : { ...computeLoadImpact(baseline, lasting, backlogs), ...computeCallImpact(baseline, lasting) }),
       backlogs,
-      failedPerSecond: totalFailedPerSecond(affected),
       journeys: affected,
       interruption,
       ...(detectionMs && { detectionMs }),
@@ -146,6 +151,11 @@ export function assessOutage(
     },
     isRepairAwaited ? outage.repairMs : failoverMs,
   );
+}
+
+function settle(variant: Variant | null, catalog: Baseline["catalog"]): SettledCascade | null {
+  const settled = settleCascade(variant, catalog);
+  return settled !== null && hasOutcomes(settled.solution) ? settled : null;
 }
 
 /** The time between two failovers. `endMs` is from the start of the outage, and `delay` is from `endMs`. */
@@ -163,7 +173,8 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
   );
   const phases: Interruption[] = [];
   for (const next of all.flatMap(({ interruption }) => interruption ?? [])) {
-    const isSame = Math.abs(next.failedPerSecond / (phases.at(-1)?.failedPerSecond ?? 0) - 1) < 0.001;
+    const last = phases.at(-1);
+    const isSame = last !== undefined && formatOutcome(last.after) === formatOutcome(next.after);
     phases.push({ ...next, lastsMs: next.lastsMs + (isSame ? (phases.pop()?.lastsMs ?? 0) : 0) });
   }
   const [first = null, second] = phases;
@@ -185,10 +196,6 @@ function sortedTimes(times: readonly (NodeTimes | Detections)[number][]): readon
   return unique(times.map(([, ms]) => ms)).sort((a, b) => a - b);
 }
 
-function totalFailedPerSecond(journeys: readonly JourneyConsequence[]): number {
-  return sumBy(journeys, ({ failedPerSecond }) => failedPerSecond);
-}
-
 /** Returns null if no journey is worse during the failover than after it. */
 function interruptionOf(
   baseline: Baseline,
@@ -196,13 +203,11 @@ function interruptionOf(
   lasting: readonly JourneyConsequence[],
   lastsMs: number,
 ): Interruption | null {
-  const worse = affectedJourneys(initial).filter(({ id, failedPerSecond, offeredPerSecond }) => {
-    const later = findById(lasting, id);
-    return failedPerSecond - (later?.failedPerSecond ?? 0) > 0.001 * offeredPerSecond;
+  const worse = affectedJourneys(initial).filter(({ id, before, after }) => {
+    const later = findById(lasting, id)?.after ?? before;
+    return isWorse({ before: later, after }) || sharesOf(after).failed > sharesOf(later).failed + minErrorRate;
   });
-  return worse.length === 0
-    ? null
-    : { ...totalChange(baseline, initial), lastsMs, failedPerSecond: totalFailedPerSecond(worse), journeys: worse };
+  return worse.length === 0 ? null : { ...totalChange(baseline, initial), lastsMs, journeys: worse };
 }
 
 /**
@@ -212,17 +217,17 @@ function interruptionOf(
 function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number | null): Consequence {
   const { loss: outage, journeys, interruption, fallbacks, goneWithout, dropped, backlogs, dataLosses } = found;
   const rtoMs = baseline.analysis.compiled.resolved.design.requirements.recoveryTimeObjectiveMs;
-  const isDown = hasLostJourney(journeys);
+  const isLost = hasLostJourney(journeys);
   const isInterrupted = interruption !== null && hasLostJourney(interruption.journeys);
-  const isWorse =
+  const isDegraded =
     interruption !== null ||
     [journeys, fallbacks, goneWithout, dropped, backlogs].some(({ length }) => length > 0) ||
     dataLosses.some(({ meetsRecoveryPoint }) => meetsRecoveryPoint !== true);
   const isStuck = found.aftermath?.lastsMs === null;
-  const verdict = isDown || isStuck ? "lost" : isWorse ? "degraded" : "fine";
+  const verdict = isLost || isStuck ? "lost" : isDegraded ? "degraded" : "fine";
   if (isStuck) return { ...found, verdict, meetsRecoveryTime: rtoMs === undefined ? null : false };
   const isDeferred = backlogs.some(canDrain) || found.aftermath?.by === "messages";
-  const outageMs = isDown || isDeferred ? awaitedMs : isInterrupted ? interruption.lastsMs : null;
+  const outageMs = isLost || isDeferred ? awaitedMs : isInterrupted ? interruption.lastsMs : null;
   const meets = (ms: number | null) => (ms === null || rtoMs === undefined ? null : ms <= rtoMs);
   const afterMs = found.aftermath?.lastsMs ?? 0;
   const isDelayReported =

@@ -1,11 +1,12 @@
 import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
-import { computeJourneyImpacts, slowestOf } from "./journey-impact.ts";
+import { computeJourneyImpacts, hasOutcomes, slowestOf } from "./journey-impact.ts";
 import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
 import {
   type Bypass,
@@ -62,18 +63,10 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
     journeyGroupsOf(baseline.analysis).subdesignFor([nodeIndexOf(resolved, id)]),
   );
   const variant = evaluateVariant(deployedBase(baseline.analysis, baseline.catalog), { design }, baseline.load);
-  if (variant === null) return null;
+  if (variant === null || !hasOutcomes(variant.solution())) return null;
   const overloaded = variant
     .loads()
-    .filter(({ id: node, saturated, demandUtilization, blockedBy }) => {
-      const now = baseline.nodes.get(node);
-      // Also compare demand with capacity, because timeouts or limits can keep an overloaded node's queue from growing.
-      return (
-        now?.saturated === false &&
-        blockedBy === undefined &&
-        (saturated || (demandUtilization > 1 && now.demandUtilization <= 1))
-      );
-    })
+    .filter(isOverloaded)
     .map(({ id: node, demandUtilization }) => ({ node, utilization: demandUtilization }))
     .sort(descending(({ utilization }) => utilization));
   const impacts = computeJourneyImpacts(baseline, { compiled: variant.compiled, solution: variant.solution() });

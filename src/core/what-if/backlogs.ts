@@ -28,7 +28,7 @@ function consumersOf(baseline: Baseline, { compiled, solution }: SettledCascade)
   return compiled.resolved.nodes.flatMap((node): Consumer | [] => {
     const { id } = node.node;
     const deliveries = compiled.resolved.incoming[node.index]?.filter(isDelivery) ?? [];
-    const usual = baseline.nodes.get(id)?.arrivalsPerSecond;
+    const usual = baseline.nodes.get(id)?.demandPerSecond;
     if (deliveries.length === 0 || !usual) return [];
     let [delivered, completed] = [0, 0];
     for (const call of deliveries.flatMap(({ index }) => compiled.callsOfEdge[index] ?? [])) {
@@ -68,7 +68,7 @@ export function computeBacklogs(
           (edge) => edge.copyGroup === copyGroup && edge.isAvoided && edge.target !== node,
         ),
       );
-      const inherited = sumBy(failedCopies, ({ target }) => baseline.nodes.get(target.node.id)?.arrivalsPerSecond ?? 0);
+      const inherited = sumBy(failedCopies, ({ target }) => baseline.nodes.get(target.node.id)?.demandPerSecond ?? 0);
       const usualGrowth = baseline.nodes.get(id)?.backlog?.growthPerSecond ?? 0;
       const growthPerSecond = Math.min(delivered, usual + inherited) * (1 - completed / delivered) - usualGrowth;
       const afterwards = growthPerSecond > Math.max(minMessageRate, 0.001 * usual) ? rates() : null;

@@ -3,12 +3,14 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded, isOverloadedOrBlocked, type NodeLoad } from "#src/core/results/loads-report.ts";
 import { indexById, maxBy } from "#src/core/util/collections.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import { relievedAnalysis } from "./relieved.ts";
 import { journeyGroupsOf, targetedNodes } from "./scenario-analysis.ts";
 
-/** The state of the design before any outage, used for comparison. */
+/** The state of the design before any outage, as if its overloads were fixed. */
 export interface Baseline {
   readonly analysis: PreparedAnalysis;
   readonly catalog: Catalog;
@@ -18,30 +20,37 @@ export interface Baseline {
   readonly solution: Solution;
 }
 
+/** @param known the report of `actual` at this load */
 export function computeBaseline(
-  analysis: PreparedAnalysis,
+  actual: PreparedAnalysis,
   catalog: Catalog,
   load: number,
-  report: AnalysisReport = reportAt(analysis, load, { mayBePending: true }),
+  known?: AnalysisReport,
 ): Baseline {
+  const analysis = known?.nodes.some(isOverloaded) === false ? actual : relievedAnalysis(actual, catalog, load);
+  const isTrial = analysis !== actual;
+  const report = known && !isTrial ? known : reportAt(analysis, load, { mayBePending: true, pathsOf: [], isTrial });
   const solution = solveModel(analysis.prepared, load, { details: false });
   return { analysis, catalog, load, report, nodes: indexById(report.nodes), solution };
 }
 
+/** Returns the node with the highest utilization among those that keep up. */
+export function busiestOf(loads: readonly NodeLoad[]): Consequence["fullestNext"] {
+  const working = loads.filter(
+    (row) => row.demandUtilization > 0 && row.state !== "down" && !isOverloadedOrBlocked(row),
+  );
+  const busiest = maxBy(working, ({ demandUtilization }) => demandUtilization);
+  return busiest === undefined ? null : { node: busiest.id, utilization: busiest.demandUtilization };
+}
+
 /** Returns the busiest node before an outage, among those that the outage can or can't affect. */
 export function busiestAtBaseline(
-  { analysis, nodes }: Baseline,
+  { analysis, report }: Baseline,
   { effects }: Outage,
   among: "affected" | "unaffected",
 ): Consequence["fullestNext"] {
-  const { resolved, state } = analysis.compiled;
   const affected = journeyGroupsOf(analysis).affectedBy(targetedNodes(analysis, effects));
-  const candidates = resolved.nodes
-    .filter(({ node, index }) => !state.down.has(node.id) && affected.has(index) === (among === "affected"))
-    .flatMap(({ node }) => nodes.get(node.id) ?? [])
-    .filter((row) => row.capacityPerSecond !== null && row.blockedBy === undefined && row.demandUtilization > 0);
-  const busiest = maxBy(candidates, ({ demandUtilization }) => demandUtilization);
-  return busiest === undefined ? null : { node: busiest.id, utilization: busiest.demandUtilization };
+  return busiestOf(report.nodes.filter((_, index) => affected.has(index) === (among === "affected")));
 }
 
 /** An outage is solved and cached only for the nodes that it can affect, but the busiest node can be anywhere. */

@@ -6,8 +6,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -21,9 +22,15 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency, formatLatencyChange } from "#src/core/util/precision.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { RemovalResult } from "./assess-removal.ts";
-import { describeJourneyImpact, describeStall, describeTransition, hasStalls } from "./describe-journey-impact.ts";
+import {
+  describeJourneyImpact,
+  describeMissedSlos,
+  describeOutageImpact,
+  describeTransition,
+} from "./describe-journey-impact.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence, DataLoss, LoadedNode, Verdict } from "./outage-impact-types.ts";
+import { addedHarmPerSecond, isWorse } from "./outcome-change.ts";
 import type { Bypass } from "./remove-node.ts";
 import type { WhatIf } from "./what-if.ts";
 
@@ -75,9 +82,9 @@ export function formatWhatIfHeadline(whatIf: WhatIf): string {
 
 function formatSpofSummary(whatIf: WhatIf): string {
   const likely = likelyOutages(whatIf);
-  const { singlePoints, managedServices, lostBefore } = whatIf;
+  const { singlePoints, managedServices, alreadyDown } = whatIf;
   const count = singlePoints.length - managedServices.length;
-  if (lostBefore.length > 0) return "The design fails even without an outage";
+  if (alreadyDown.length > 0) return "The design fails even without an outage";
   if (likely.length + count === 0) return "No components can fail";
   const managed =
     managedServices.length === 0 ? "" : ` (excluding ${formatQuantity(managedServices.length, "managed service")})`;
@@ -88,11 +95,9 @@ function formatSpofSummary(whatIf: WhatIf): string {
   return `${summary}, ${subject} ${others === 1 ? "outage fails" : "outages fail"} requests at this load`;
 }
 
-/** Whether requests fail until the repair, even if only those for one shard. A failover or slower responses don't count. */
+/** Whether requests fail or wait in a backlog until the repair, even if only one shard's. A failover doesn't count. */
 export function failsRequests({ verdict, journeys }: Consequence): boolean {
-  return (
-    verdict === "lost" || journeys.some((journey) => journey.failedPerSecond > minErrorRate * journey.offeredPerSecond)
-  );
+  return verdict === "lost" || journeys.some(isWorse);
 }
 
 /**
@@ -105,22 +110,22 @@ export function outageLevelOf(consequence: Consequence): Verdict | "brief" {
   return transition === null || isLasting ? verdict : "brief";
 }
 
-/** Formats an outage's severity for a table cell. If the design already fails, no added impact is "no worse." */
-export function formatOutageVerdict({ lostBefore }: Pick<WhatIf, "lostBefore">, consequence: Consequence): string {
+/** Formats an outage's severity for a table cell. */
+export function formatOutageVerdict({ alreadyDown }: Pick<WhatIf, "alreadyDown">, consequence: Consequence): string {
   const level = outageLevelOf(consequence);
-  return level === "fine" && lostBefore.length > 0 ? "no worse" : levelLabels[level];
+  if (level === "lost" && !consequence.journeys.some(({ after }) => isDown(after))) return "overload";
+  return level === "fine" && alreadyDown.length > 0 ? "not checked" : levelLabels[level];
 }
 
 const levelLabels = { lost: "outage", degraded: "degraded", brief: "brief errors", fine: "tolerated" } as const;
 
-/** Formats an outage's errors for a table cell: their rate, and then whether they stall or when they stop. */
+/** Formats what happens to all requests for a table cell, and then for how long if it ends before the repair. */
 export function formatOutageErrors(consequence: Consequence): readonly string[] {
-  const { failedPerSecond, transition: brief = consequence.interruption } = consequence;
-  if (failedPerSecond > 0)
-    return [formatRate(failedPerSecond), ...(hasStalls(consequence.journeys) ? ["fail or stall"] : [])];
+  const { journeys, after, transition: brief = consequence.interruption } = consequence;
+  if (journeys.some(isWorse)) return [formatOutcome(after)];
   if (brief === null) return [];
-  const rate = formatRate(maxOf(brief.phases ?? [brief], (phase) => phase.failedPerSecond));
-  return [brief.phases ? `up to ${rate}` : rate, `for ${formatDurationMs(brief.lastsMs)}`];
+  const worst = formatOutcome((maxBy(brief.phases ?? [], addedHarmPerSecond) ?? brief).after);
+  return [brief.phases ? `up to ${worst}` : worst, `for ${formatDurationMs(brief.lastsMs)}`];
 }
 
 /** Describes an outage's impact as a list of sentences, most severe first. */
@@ -130,7 +135,6 @@ export function describeConsequence(design: Design, consequence: Consequence): r
     ...describeZoneLosses(design, consequence),
     ...describeFallbacks(design, consequence),
     ...describeLoadImpact(design, consequence),
-    ...describeStall(design, consequence),
     ...describeBacklogs(design, consequence),
     ...consequence.dataLosses.map((loss) => describeDataLoss(design, loss)),
     ...describeRecoveryTime(design, consequence),
@@ -138,14 +142,21 @@ export function describeConsequence(design: Design, consequence: Consequence): r
   ];
 }
 
-/** Describes the impact on user requests, worst journey first. */
+/** Describes the impact on all requests, and then on each journey, worst first. */
 export function describeUserImpact(design: Design, consequence: Consequence): readonly string[] {
   const { journeys, interruption } = consequence;
-  const lines = journeys.map((journey) => `${sentenceCase(describeJourneyImpact(design, journey))}.`);
+  const total = journeys.some(isWorse) ? [describeOutageImpact(design, consequence)] : [];
+  const details = journeys
+    .filter(({ after }) => !isDown(after))
+    .flatMap((each) =>
+      design.journeys.size > 1 ? describeJourneyImpact(design, each) : describeMissedSlos(design, each),
+    );
+  const lines = [...total, ...details].map((clause) => `${sentenceCase(clause)}.`);
   lines.push(...describeTransition(design, consequence));
   if (journeys.length === 0 && interruption === null) {
     const when = ["instance", "zone"].includes(consequence.loss.scope) ? " after the failure is detected" : "";
-    lines.push(`No requests fail${when}, and no latency SLO is newly missed.${describeSlowest(design, consequence)}`);
+    const impact = sentenceCase(describeOutageImpact(design, consequence));
+    lines.push(`${impact}${when}, and no latency SLO is newly missed.${describeSlowest(design, consequence)}`);
   }
   return lines;
 }
@@ -195,8 +206,8 @@ function describeSlowest(design: Design, result: WithSlowest): string {
 /** Formats the largest noticeable p99 change for a table cell, and then its journey if the design has several. */
 export function formatSlowestP99(design: Design, result: Pick<Consequence, "slowest" | "journeys">): readonly string[] {
   const [name, before, after] = p99ChangeOf(design, result) ?? [];
-  const isDown = result.journeys.some(({ id, verdict }) => id === result.slowest?.journey && verdict === "lost");
-  const text = result.slowest?.afterMs !== null ? `${before} → ${after}` : isDown ? "Down" : "Overloaded";
+  const isStopped = result.journeys.some(({ id, after }) => id === result.slowest?.journey && isDown(after));
+  const text = result.slowest?.afterMs !== null ? `${before} → ${after}` : isStopped ? "Down" : "Unbounded";
   return name === undefined ? [] : [text, ...(design.journeys.size > 1 ? [name] : [])];
 }
 
@@ -215,11 +226,8 @@ export function sentenceCase(text: string): string {
   return /^p\d/.test(text) ? text : capitalize(text);
 }
 
-/** The next bottleneck is mentioned only above this utilization. */
-const minBottleneckUtilization = 0.5;
-
 export function describeLoadImpact(design: Design, consequence: Consequence): readonly string[] {
-  const { saturated, fullestNext } = consequence;
+  const { saturated } = consequence;
   const lines: string[] = [];
   const direct = saturated.filter(({ round, blockedBy }) => round === 1 && blockedBy === undefined);
   if (direct.length > 0)
@@ -250,8 +258,6 @@ export function describeLoadImpact(design: Design, consequence: Consequence): re
       after > before * 1.001 ? ` as its traffic grows from ${formatRate(before)} to ${formatRate(after)}` : "";
     lines.push(`The ${describeUtilizationRise(design, mostLoaded)}${cause}.`);
   }
-  if (fullestNext && fullestNext.node !== mostLoaded?.node && fullestNext.utilization > minBottleneckUtilization)
-    lines.push(`The next bottleneck is ${describeBusiest(design, fullestNext)}.`);
   return lines;
 }
 
@@ -265,13 +271,6 @@ export function describeUtilizationRise(
   { node, utilizationBefore, utilizationAfter }: LoadedNode,
 ): string {
   return `utilization of ${nodeName(design, node)} rises from ${formatUtilization(utilizationBefore)} to ${formatUtilization(utilizationAfter)}`;
-}
-
-export function describeBusiest(
-  design: Design,
-  { node, utilization }: NonNullable<Consequence["fullestNext"]>,
-): string {
-  return `${nodeName(design, node)}, at ${formatUtilization(utilization)} utilization`;
 }
 
 export function describeBacklogs(design: Design, { backlogs, loss, aftermath }: Consequence): readonly string[] {

@@ -5,22 +5,19 @@ import {
   type JourneyOutcome,
   type OutcomeChange,
   outcomeOf,
+  sharesOf,
   sumOutcomes,
 } from "#src/core/engine/model/journey-outcome.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { clamp } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
+import { addedHarmPerSecond, isUnusable, isWorse, offeredRateOf } from "./outcome-change.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
-
-/** A journey is down if less than this fraction of its requests succeed. */
-const downThreshold = 0.01;
 
 /**
  * Returns the highest error rate per journey if one shard is down, or undefined if there's no such limit. The solver picks
@@ -41,26 +38,19 @@ export function shardErrorRates(
   return analysis.loadIndependent.outages.details().singlePoints.find(({ node }) => node === target)?.errorRates;
 }
 
-/** `completed` is the fraction of a journey's requests that succeed without getting stuck in an unbounded queue. */
 function resultOf({ model }: CompiledDesign, { journeys, routines }: Solution, id: string) {
   const index = model.journeyIds.indexOf(id);
-  const { offeredPerSecond, successFraction, outcome } = required(journeys[index], "journey result");
-  const {
-    successRatio = 1,
-    backloggedRatio: stalled = 0,
-    distribution = null,
-  } = routines[model.journeys[index]?.routine ?? -1] ?? {};
-  return {
-    outcome,
-    offeredPerSecond,
-    successFraction,
-    distribution,
-    stalled,
-    completed: Math.max(0, successRatio - stalled),
-  };
+  const { successFraction, outcome } = required(journeys[index], "journey result");
+  const distribution = routines[model.journeys[index]?.routine ?? -1]?.distribution ?? null;
+  return { outcome: required(outcome ?? undefined, "journey outcome"), successFraction, distribution };
 }
 
-/** Computes the impact of an outage on each journey that it can affect. */
+/** Whether the solver found an outcome for every journey. */
+export function hasOutcomes({ journeys }: Solution): boolean {
+  return journeys.every(({ outcome }) => outcome !== null);
+}
+
+/** Computes the impact of an outage on each journey that it can affect. Both solutions must pass `hasOutcomes`. */
 export function computeJourneyImpacts(
   baseline: Baseline,
   { compiled, solution }: Pick<SettledCascade, "compiled" | "solution">,
@@ -69,60 +59,49 @@ export function computeJourneyImpacts(
   return compiled.model.journeyIds.flatMap((id): JourneyConsequence | [] => {
     const reported = itemById(baseline.report.journeys, id);
     if (!reported?.offeredPerSecond) return [];
-    const [before, now] = [
-      resultOf(baseline.analysis.compiled, baseline.solution, id),
-      resultOf(compiled, solution, id),
-    ];
+    const usual = resultOf(baseline.analysis.compiled, baseline.solution, id);
+    const now = resultOf(compiled, solution, id);
+    const before = usual.outcome;
     // With a fixed number of users, traffic drops during an outage, so use the request rate from before it.
-    const { offeredPerSecond } = reported.closed === null ? now : before;
-    const failed = clamp(before.completed - now.completed, 0, maxErrorRates?.get(id) ?? 1);
+    const perSecond = offeredRateOf(reported.closed === null ? now.outcome : before);
+    const after = rescale(now.outcome, perSecond, sharesOf(before).failed + (maxErrorRates?.get(id) ?? 1));
     // Different distributions are very unlikely to match in both mean and variance.
     const isSame =
-      now.distribution?.meanMs === before.distribution?.meanMs &&
-      now.distribution?.varianceMs2 === before.distribution?.varianceMs2;
+      now.distribution?.meanMs === usual.distribution?.meanMs &&
+      now.distribution?.varianceMs2 === usual.distribution?.varianceMs2;
     const latency = isSame ? { p99AfterMs: reported.latencyMs.p99, missedTargets: [] } : latencyAfter(now, reported);
-    const isDown = before.completed - failed < downThreshold && before.completed >= downThreshold;
+    const isAffected = isWorse({ before, after }) || latency.missedTargets.length > 0;
+    const severity = isUnusable(after) ? "lost" : "degraded";
     return {
       id,
-      before: before.outcome ?? outcomeOf(offeredPerSecond, { ok: 0, slow: 0 }),
-      after: outcomeOf(offeredPerSecond, {
-        ok: before.completed - failed,
-        slow: now.stalled,
-        filtered: (now.outcome?.filteredPerSecond ?? 0) / offeredPerSecond,
-      }),
-      verdict: isDown ? "lost" : failed > minErrorRate || latency.missedTargets.length > 0 ? "degraded" : "fine",
-      offeredPerSecond,
-      failedPerSecond: failed * offeredPerSecond,
-      ...(Math.min(failed, now.stalled - before.stalled) > minErrorRate && { stalls: true }),
+      verdict: isAffected ? severity : "fine",
+      before,
+      after,
       p99BeforeMs: reported.latencyMs.p99,
       ...latency,
     };
   });
 }
 
+function rescale(outcome: JourneyOutcome, perSecond: number, maxFailedShare: number): JourneyOutcome {
+  const { slow, failed } = sharesOf(outcome);
+  if (failed <= maxFailedShare && perSecond === offeredRateOf(outcome)) return outcome;
+  const filtered = (outcome.filteredPerSecond ?? 0) / offeredRateOf(outcome) || 0;
+  const ok = 1 - slow - Math.min(failed, maxFailedShare);
+  return outcomeOf(perSecond, { ok: ok * (1 - filtered), slow: slow * (1 - filtered), filtered });
+}
+
 /** Returns the outcomes of all journeys, given those that an outage can affect. */
-export function totalChange({ report }: Baseline, journeys: readonly JourneyConsequence[]): OutcomeChange {
+export function totalChange({ analysis, solution }: Baseline, journeys: readonly JourneyConsequence[]): OutcomeChange {
   const changed = indexById(journeys);
+  const { journeyIds } = analysis.compiled.model;
   const totalOf = (side: keyof OutcomeChange): JourneyOutcome =>
-    sumOutcomes(report.journeys.flatMap(({ id, outcome }) => changed.get(id)?.[side] ?? outcome ?? []));
+    sumOutcomes(journeyIds.flatMap((id, index) => changed.get(id)?.[side] ?? solution.journeys[index]?.outcome ?? []));
   return { before: totalOf("before"), after: totalOf("after") };
 }
 
-/** Returns the IDs of the journeys that are down even without an outage. */
-export function journeysDownAtBaseline(
-  { analysis: { compiled }, solution }: Baseline,
-  threshold = downThreshold,
-): readonly string[] {
-  return compiled.model.journeyIds.filter((id) => {
-    const { offeredPerSecond, completed } = resultOf(compiled, solution, id);
-    return offeredPerSecond > 0 && completed < threshold;
-  });
-}
-
 export function affectedJourneys(journeys: readonly JourneyConsequence[]): readonly JourneyConsequence[] {
-  return journeys
-    .filter(({ verdict }) => verdict !== "fine")
-    .sort(descending(({ failedPerSecond }) => failedPerSecond));
+  return journeys.filter(({ verdict }) => verdict !== "fine").sort(descending(addedHarmPerSecond));
 }
 
 /** Relative precision of computed percentiles. Smaller changes are ignored. */

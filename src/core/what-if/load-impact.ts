@@ -2,7 +2,7 @@ import { edgeCallRate, edgeFailureRate } from "#src/core/compile/results/edge-re
 import { unbufferedSendsOf } from "#src/core/compile/results/unbuffered-sends.ts";
 import { addTo, descending } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import type { Baseline } from "./baseline.ts";
+import { type Baseline, busiestOf } from "./baseline.ts";
 import type { Consequence, LoadedNode } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
@@ -22,10 +22,7 @@ export function computeLoadImpact(
 ): Pick<Consequence, "saturated" | "moreLoaded" | "fullestNext"> {
   const loads = variant
     .loads()
-    .filter(
-      ({ id, capacityPerSecond, blockedBy }) =>
-        capacityPerSecond !== null && blockedBy === undefined && !variant.compiled.state.down.has(id),
-    )
+    .filter(({ capacityPerSecond, state }) => capacityPerSecond !== null && state !== "blocked" && state !== "down")
     .sort(descending(({ demandUtilization }) => demandUtilization));
   const changes = loads.flatMap((after): LoadedNode | [] => {
     const before = baseline.nodes.get(after.id);
@@ -38,14 +35,14 @@ export function computeLoadImpact(
       utilizationAfter: after.demandUtilization,
     };
   });
-  const next = loads.find(({ id }) => ![...saturated, ...backlogs].some(({ node }) => node === id));
+  const behind = new Set([...saturated, ...backlogs].map(({ node }) => node));
   return {
     saturated,
     moreLoaded: changes
       .filter((change) => gainOf(change) >= minUtilizationGain)
       .sort(descending(gainOf))
       .slice(0, maxNodes),
-    fullestNext: next ? { node: next.id, utilization: next.demandUtilization } : null,
+    fullestNext: busiestOf(loads.filter(({ id }) => !behind.has(id))),
   };
 }
 
@@ -65,13 +62,13 @@ export function computeCallImpact(
     function add(
       rates: Map<string, number>,
       increase: number,
-      traffic = baseline.nodes.get(source.node.id)?.arrivalsPerSecond,
+      traffic = baseline.nodes.get(source.node.id)?.demandPerSecond,
     ): void {
       if (increase > minTrafficFraction * (traffic ?? 0)) addTo(rates, target.node.id, increase);
     }
     const before = itemById(baseline.report.edges, edge.id);
     const [calls, failures] = [edgeCallRate(compiled, solution, index), edgeFailureRate(compiled, solution, index)];
-    if (condition === "fallback") add(fallbacks, calls - (before?.callsPerSecond ?? 0));
+    if (condition === "fallback") add(fallbacks, calls - (before?.demandPerSecond ?? 0));
     // An optional publish loses a message. Other optional calls are expendable, and a failed cache read is a miss.
     if (unbuffered.has(index) && (!optional || target.kind.role === "broker"))
       add(dropped, failures - edgeFailureRate(whole, baseline.solution, whole.model.edgeIds.indexOf(edge.id)), calls);

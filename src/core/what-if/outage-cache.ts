@@ -131,7 +131,7 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
   const found = new Map<string, string>();
   for (const node of resolved.nodes) {
     if (isInterchangeable.get(node) !== true) continue;
-    const { arrivalsPerSecond = 0, offeredUtilization = 0 } = nodes.get(node.node.id) ?? {};
+    const { demandPerSecond = 0, demandUtilization = 0 } = nodes.get(node.node.id) ?? {};
     const key = JSON.stringify([
       node.kind.id,
       node.node.settings ?? {},
@@ -142,8 +142,8 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
         edge.settings ?? {},
         [...journeyCalls].map(([id, calls]) => [id, calls.map(({ copyGroup: _, ...call }) => call)]),
       ]),
-      arrivalsPerSecond.toPrecision(10),
-      offeredUtilization.toPrecision(10),
+      demandPerSecond.toPrecision(10),
+      demandUtilization.toPrecision(10),
     ]);
     const representative = getOrCreate(first, key, () => node.node.id);
     found.set(node.node.id, representative);
@@ -171,7 +171,10 @@ function remapIds(consequence: Consequence, outage: Outage, mapId: (id: string) 
     interruption: interruption && withJourneys(interruption),
     ...(transition && { transition: withJourneys(transition) }),
     slowest: slowest === null ? null : { ...slowest, journey: mapId(slowest.journey) },
-    saturated: consequence.saturated.map(withNode),
+    saturated: consequence.saturated.map((each) => ({
+      ...withNode(each),
+      ...(each.blockedBy && { blockedBy: mapId(each.blockedBy) }),
+    })),
     moreLoaded: consequence.moreLoaded.map(withNode),
     fallbacks: consequence.fallbacks.map(withNode),
     goneWithout: consequence.goneWithout.map(withNode),

@@ -2,7 +2,7 @@ import type { OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
 import type { Outage } from "./outage.ts";
 
 /**
- * `lost`: nearly all requests of a journey fail until the repair.
+ * `lost`: nearly all requests of a journey fail, or wait in an unbounded backlog, until the repair.
  * `degraded`: the outage causes some errors, a failover, a fallback, partial responses, a missed latency SLO, delayed
  * work, or data loss.
  * `fine`: users aren't affected.
@@ -13,8 +13,6 @@ export type Verdict = "lost" | "degraded" | "fine";
 export interface Consequence extends OutcomeChange {
   readonly loss: Outage;
   readonly verdict: Verdict;
-  /** Additional requests per second that fail or are stuck in an unbounded queue. */
-  readonly failedPerSecond: number;
   /** The affected journeys, worst first. */
   readonly journeys: readonly JourneyConsequence[];
   /** The impact during failover, or null if there's no failover. */
@@ -29,7 +27,7 @@ export interface Consequence extends OutcomeChange {
     readonly beforeMs: number | null;
     readonly afterMs: number | null;
   } | null;
-  /** Newly saturated nodes, in the order in which they saturate. */
+  /** Overloaded and blocked nodes, in the order of the cascade. In each round, the causes come first. */
   readonly saturated: readonly SaturatedNode[];
   /** Up to 10 nodes with more load, sorted by utilization increase. */
   readonly moreLoaded: readonly LoadedNode[];
@@ -39,7 +37,7 @@ export interface Consequence extends OutcomeChange {
   readonly goneWithout: readonly CallRate[];
   /** Targets of async calls and optional publishes that are lost, because no broker keeps them. */
   readonly dropped: readonly CallRate[];
-  /** The next node to saturate, or null if no node has a capacity limit. */
+  /** The busiest node that keeps up, or null if no node has a capacity limit. */
   readonly fullestNext: { readonly node: string; readonly utilization: number } | null;
   /** Messages that queue up until the repair. */
   readonly backlogs: readonly BacklogConsequence[];
@@ -72,20 +70,14 @@ export interface RecoveryDelay {
 /** An impact that ends by itself. `before` and `after` cover all journeys. */
 export interface Interruption extends OutcomeChange {
   readonly lastsMs: number;
-  readonly failedPerSecond: number;
   readonly journeys: readonly JourneyConsequence[];
-  /** Set if failovers end at different times. The rate and journeys above are those of the first phase. */
+  /** Set if failovers end at different times. The outcomes and journeys above are those of the first phase. */
   readonly phases?: readonly Interruption[];
 }
 
 export interface JourneyConsequence extends OutcomeChange {
   readonly id: string;
   readonly verdict: Verdict;
-  readonly offeredPerSecond: number;
-  /** The increase in failed requests compared with no outage. */
-  readonly failedPerSecond: number;
-  /** Set if `failedPerSecond` includes requests that get no error, but are stuck in an unbounded queue. */
-  readonly stalls?: true;
   /** The p99 latency of successful requests. Null if none succeed or some are stuck in an unbounded queue. */
   readonly p99BeforeMs: number | null;
   readonly p99AfterMs: number | null;

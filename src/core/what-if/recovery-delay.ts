@@ -7,6 +7,7 @@ import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equati
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
 import { getOrCreate, maxBy, maxOf, minOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
@@ -72,8 +73,8 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
     const station = compiled.stationOfNode[node.index] ?? -1;
     const [pendingRequests = 0, normal = 0] = [pendingArrivals[station], prepared.unthrottled.arrivals[station]];
     const utilization = utilizationOf(node.index);
-    // Skip a node that has no backlog to drain, or that was already saturated before the outage.
-    if (!(pendingRequests > 0 && utilization > 0 && utilization < 1)) return [];
+
+    if (!(pendingRequests > 0 && utilization > 0) || saturates(utilization)) return [];
     const msPerRequest = (1000 * utilization) / (normal * baseline.load);
     const retrying = upstreamEdges(compiled.resolved.edges, node).filter(accumulatesRetries);
     const { queueLimit, queues, patienceMs } = required(compiled.model.stations[station], "station");
@@ -103,7 +104,7 @@ function pendingVisits(baseline: Baseline, { compiled, solution }: SettledCascad
   for (const { node, index } of compiled.resolved.nodes) {
     const growth = stationResultOf(compiled, solution, index)?.backlogGrowthPerSecond;
     if (!growth) continue;
-    const seconds = (growth * forMs) / 1000 / Number(baseline.nodes.get(node.id)?.arrivalsPerSecond);
+    const seconds = (growth * forMs) / 1000 / Number(baseline.nodes.get(node.id)?.demandPerSecond);
     for (const [routine, item] of model.routines.entries())
       if (model.nodeIds[item.node] === node.id && item.edge === null)
         pending.push({ routine, count: seconds * Number(flowsOf(baseline).synchronous.visits[routine]) });

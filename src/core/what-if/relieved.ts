@@ -1,7 +1,9 @@
-import { type PreparedAnalysis, prepareAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, solutionAt, solvedDesign } from "#src/core/compile/analyze.ts";
 import { limitKey, stationKey } from "#src/core/compile/link/added-capacity.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
+import { limitDemandOf } from "#src/core/compile/results/rate-limit-report.ts";
+import type { SolvedDesign } from "#src/core/compile/results/solved-design.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
@@ -37,14 +39,26 @@ export function relievedAnalysis(analysis: PreparedAnalysis, catalog: Catalog, l
   return relieved;
 }
 
-function neededFactors({ compiled }: PreparedAnalysis, solution: Solution): ReadonlyMap<string, number> {
+function neededFactors(analysis: PreparedAnalysis, solution: Solution): ReadonlyMap<string, number> {
+  const solved = solvedDesign(analysis, solution);
   const factors = new Map<string, number>();
-  for (const [node, row] of loadReports(compiled, solution).parts.entries()) {
+  for (const [node, row] of loadReports(solved).parts.entries()) {
     if (!isOverloaded(row)) continue;
-    const factor = exceedsTarget(row.demandUtilization) ? row.demandUtilization / utilizationTarget : stormFactor;
-    if (row.limitBasis !== undefined) factors.set(limitKey(compiled.model, node), factor);
-    for (const [index, station] of compiled.model.stations.entries())
-      if (station.node === node) factors.set(stationKey(compiled, station, index), factor);
+    const resources = utilizationsOf(solved, node);
+    // A rate limit that isn't the cause stays as it is.
+    if (row.limitBasis === undefined) resources.delete(limitKey(solved.compiled.model, node));
+    const short = [...resources].filter(([, utilization]) => exceedsTarget(utilization));
+    for (const [key, utilization] of short) factors.set(key, utilization / utilizationTarget);
+    if (short.length === 0) for (const key of resources.keys()) factors.set(key, stormFactor);
   }
   return factors;
+}
+
+/** Returns the utilization of a node's servers, rate limit, pools, and links, by key. */
+function utilizationsOf({ compiled, demand }: SolvedDesign, node: number): Map<string, number> {
+  const found = new Map<string, number>();
+  for (const [index, station] of compiled.model.stations.entries())
+    if (station.node === node)
+      found.set(stationKey(compiled, station, index), demand.stations[index]?.utilization ?? 0);
+  return found.set(limitKey(compiled.model, node), limitDemandOf(compiled, demand, node)?.utilization ?? 0);
 }

@@ -5,6 +5,7 @@ import type { Catalog, ResolvedEdge } from "#src/core/compile/resolve/resolved-d
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { isOverloaded, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { definedFields, descending } from "#src/core/util/collections.ts";
 import type { SaturatedNode } from "./outage-impact-types.ts";
 import { evaluateVariant, type Variant } from "./variant.ts";
@@ -26,39 +27,30 @@ const minGrowthFraction = 1e-6;
  * Each pass already models timeouts, retries, breakers, fallbacks, and blocked threads. Between passes, each router
  * drops its saturated targets, because their health checks queue behind requests. If all of its targets are saturated,
  * it keeps them. The loop ends because each pass drops at least one edge.
- *
- * @param wasSaturated whether a node was already saturated before the outage
  */
-export function settleCascade(
-  outage: Variant | null,
-  catalog: Catalog,
-  wasSaturated: (node: string) => boolean,
-): SettledCascade | null {
+export function settleCascade(outage: Variant | null, catalog: Catalog): SettledCascade | null {
   const saturated = new Map<string, SaturatedNode>();
   for (let round = 1, variant = outage; variant !== null; round++) {
     const { compiled } = variant;
     const solution = variant.solution();
-    const overloaded = findOverloadedNodes(compiled, solution);
-    const loads = overloaded.size === 0 ? [] : variant.loads();
-    // A cause's own queue stays short if the excess requests wait in its blocked callers.
-    const causes = new Set(
-      loads.flatMap(({ id, blockedBy }) => (overloaded.has(id) && !wasSaturated(id) ? (blockedBy ?? []) : [])),
-    );
-    const affected = loads.filter(({ id }) => overloaded.has(id) || causes.has(id));
-    for (const { id: node, demandUtilization: utilization, blockedBy } of affected.sort(
-      descending((load) => load.demandUtilization),
-    )) {
-      if (wasSaturated(node) || saturated.has(node)) continue;
+    const growing = findGrowingQueues(compiled, solution);
+    const affected = variant
+      .loads()
+      .filter(isOverloadedOrBlocked)
+      .sort(descending((load) => (isOverloaded(load) ? load.demandUtilization : 0)));
+    for (const { id: node, demandUtilization: utilization, blockedBy } of affected) {
+      // A consumer that waits for a failed component has a backlog, but lacks no capacity.
+      if (saturated.has(node) || compiled.state.down.has(blockedBy ?? "")) continue;
       saturated.set(node, {
         node,
         utilization,
-        growthPerSecond: overloaded.get(node) ?? 0,
+        growthPerSecond: growing.get(node) ?? 0,
         round,
         isDropped: false,
         ...definedFields({ blockedBy }),
       });
     }
-    const dropped = droppedEdges(compiled, overloaded);
+    const dropped = droppedEdges(compiled, growing);
     if (dropped.length === 0) return { variant, compiled, solution, saturated: [...saturated.values()] };
     for (const { target } of dropped) {
       const entry = saturated.get(target.node.id);
@@ -84,7 +76,7 @@ export function withFailures(
 }
 
 /** Returns the growth rate of each queue that grows without bound, by node ID. */
-function findOverloadedNodes(compiled: CompiledDesign, solution: Solution): ReadonlyMap<string, number> {
+function findGrowingQueues(compiled: CompiledDesign, solution: Solution): ReadonlyMap<string, number> {
   const found = compiled.resolved.nodes.flatMap(({ node, index }) => {
     const station = stationResultOf(compiled, solution, index);
     return station && station.backlogGrowthPerSecond > minGrowthFraction * station.arrivalsPerSecond
@@ -111,14 +103,14 @@ function droppedEdges(
     const working = edges.filter(
       (edge) => edge.condition !== "fallback" && !down.has(edge.target.node.id) && !cutEdges.has(edge.edge.id),
     );
-    const isOverloaded = (edge: ResolvedEdge): boolean => overloaded.has(edge.target.node.id) || failsCheck(edge);
+    const isUnhealthy = (edge: ResolvedEdge): boolean => overloaded.has(edge.target.node.id) || failsCheck(edge);
     const failsClosed = source.expectations.upstream?.failOpenThreshold === null;
     return working.filter(
       (edge) =>
         (failsClosed && failsCheck(edge)) ||
         (source.kind.role === "router" &&
-          isOverloaded(edge) &&
-          journeysWithoutAlternative(design, edge, working, isOverloaded).length === 0),
+          isUnhealthy(edge) &&
+          journeysWithoutAlternative(design, edge, working, isUnhealthy).length === 0),
     );
   });
 }

@@ -13,13 +13,13 @@ import { evaluateVariant, type Variant } from "./variant.ts";
 
 export type Deployment = Pick<Baseline, "analysis" | "catalog" | "load">;
 
-/** Returns the requests per second that don't complete. */
+/** Returns the requests per second that fail. */
 export function failedPerSecondOf(variant: Variant | null): number {
   return sumBy(variant?.solution().journeys ?? [], failuresOf);
 }
 
 const failuresOf = (journey: Solution["journeys"][number]): number =>
-  journey.offeredPerSecond - journey.completedPerSecond;
+  journey.outcome?.failedPerSecond ?? journey.offeredPerSecond;
 
 /** Above this size, only the journeys through a component are solved. Otherwise, the time would be quadratic. */
 const maxWholeNodes = 60;

@@ -6,6 +6,7 @@ import { roundDown } from "#src/core/util/precision.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import { relievedAnalysis } from "./relieved.ts";
 import { deployedBase, evaluateVariant } from "./variant.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
@@ -24,7 +25,8 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
   if (state.design.nodes.size > maxNodes) return whatIf;
   const stressed: StressedState[] = [];
   const add = (load: number, outage: Outage | null): void => {
-    const variant = evaluateVariant(deployedBase(analysis, catalog), { effects: outage?.effects ?? [] }, load);
+    const deployed = outage === null ? analysis : relievedAnalysis(analysis, catalog, load);
+    const variant = evaluateVariant(deployedBase(deployed, catalog), { effects: outage?.effects ?? [] }, load);
     if (variant === null) return;
     const { nodes, edges } = variant.report();
     stressed.push({ loss: outage, load, lost: [...variant.compiled.state.down], figures: { nodes, edges } });

@@ -4,19 +4,19 @@ import { type Catalog, containersOf } from "#src/core/compile/resolve/resolved-d
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, descending, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, idsOf, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
 import { type Baseline, computeBaseline, withBusiestOfDesign } from "./baseline.ts";
-import { journeysDownAtBaseline } from "./journey-impact.ts";
+import { hasOutcomes } from "./journey-impact.ts";
 import { listOutages, type Outage, outageOfEffects } from "./outage.ts";
 import { OutageCache } from "./outage-cache.ts";
 import type { Consequence } from "./outage-impact-types.ts";
-import { relievedAnalysis } from "./relieved.ts";
 import { isProviderRun, stallsWork } from "./single-points.ts";
 import { soleFailureRates, withRankedLosses } from "./sole-failure-rates.ts";
 
@@ -39,13 +39,15 @@ export interface WhatIf {
   readonly managedServices: readonly string[];
   /** Whether each component can be removed. Empty unless the caller requested it. */
   readonly spared: readonly RemovalResult[];
-  /** The IDs of the journeys that fail nearly all requests even without an outage. */
-  readonly lostBefore: readonly string[];
+  /** Set if the design is overloaded, so that the results assume enough capacity. */
+  readonly isRelieved?: true;
+  /** The IDs of the journeys that are down for another reason, such as a scenario. Outages can't be checked for them. */
+  readonly alreadyDown: readonly string[];
   /** Number of outages that needed their own analysis. The rest reuse an equivalent result or have no traffic. */
   readonly solved: number;
   /** Number of low-traffic outages that were skipped because of the outage limit. */
   readonly leftOut: number;
-  /** Number of outages that exceeded the work budget. Omitted if there are none. */
+  /** Number of outages that exceeded the work budget or have no solution. Omitted if there are none. */
   readonly overBudget?: number;
   /** The saved questions that have no result because they lack a target. Omitted if there are none. */
   readonly invalidQuestions?: readonly { readonly id: string; readonly message: string }[];
@@ -97,7 +99,7 @@ export function* assessOutages(
     singlePoints,
     managedServices,
     spared: [],
-    lostBefore: [],
+    alreadyDown: [],
     solved: 0,
     leftOut: 0,
     ...(invalidQuestions.length > 0 && { invalidQuestions }),
@@ -106,6 +108,7 @@ export function* assessOutages(
   if (baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined))
     return { ...empty, overBudget: all.length };
   const baseline = computeBaseline(analysis, catalog, load, baselineReport);
+  if (!hasOutcomes(baseline.solution)) return { ...empty, overBudget: all.length };
   const outages = selectBusiestOutages(baseline, all, first);
   const targetIds = new Set(outages.map(({ target }) => target));
   const { nodes, design } = resolved;
@@ -126,7 +129,8 @@ export function* assessOutages(
     consequences: lookUpAll(found, outages),
     singlePoints: unique([...singlePoints, ...stalls]),
     spared,
-    lostBefore: journeysDownAtBaseline(baseline),
+    ...(baseline.analysis.compiled.state.relief && { isRelieved: true }),
+    alreadyDown: idsOf(baseline.report.journeys.filter(({ outcome }) => outcome !== null && isDown(outcome))),
     solved: outageCache.solved,
     leftOut: all.length - outages.length,
     ...(overBudget > 0 && { overBudget }),
@@ -145,8 +149,8 @@ export function* assessOutages(
         },
         ownSteps * clamp(outage.zoneLosses?.length ?? 1, 1, maxZoneAllowances),
       );
-      if (consequence === undefined) overBudget++;
-      else if (consequence !== null) found.set(outage, withBusiestOfDesign(baseline, consequence));
+      if (consequence == null) overBudget++;
+      else found.set(outage, withBusiestOfDesign(baseline, consequence));
       if (consequence && stallsWork(baseline, consequence)) stalls.push(outage.target);
       yield { done: ++done, total };
     }
@@ -168,7 +172,7 @@ export function assessEffects(
   effects: readonly ScenarioEffect[],
   load: number,
 ): Consequence | null {
-  const baseline = computeBaseline(relievedAnalysis(analysis, catalog, load), catalog, load);
+  const baseline = computeBaseline(analysis, catalog, load);
   return assessOutage(baseline, outageOfEffects(analysis, effects), { countsUndetected: true });
 }
 
@@ -194,8 +198,8 @@ function selectBusiestOutages(
   limit: number,
 ): readonly Outage[] {
   if (outages.length <= limit) return outages;
-  const rates = new Map(report.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
-  for (const { id, arrivalsPerSecond } of report.nodes) rates.set(id, arrivalsPerSecond);
+  const rates = new Map(report.edges.map(({ id, demandPerSecond }) => [id, demandPerSecond]));
+  for (const { id, demandPerSecond } of report.nodes) rates.set(id, demandPerSecond);
   const { nodes, design } = analysis.compiled.resolved;
   for (const { node } of nodes.filter(({ kind }) => !kind.isContainer))
     for (const { id } of containersOf(design.nodes, node)) addTo(rates, id, rates.get(node.id) ?? 0);

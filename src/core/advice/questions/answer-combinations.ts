@@ -2,7 +2,10 @@ import { zoneLosses, zonesDownIn } from "#src/core/compile/resolve/zone-losses.t
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { asIfFixedNote, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type {
   AnswerList,
@@ -11,7 +14,7 @@ import type {
   WhatIfAnswer,
   WhatIfQuestion,
 } from "#src/core/results/what-if-answer.ts";
-import { ascending, descending, groupBy, idsOf, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
+import { ascending, descending, groupBy, idsOf, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -23,6 +26,8 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { keyIgnoringZones, searchFailurePairs } from "#src/core/what-if/combinations/search-failure-pairs.ts";
 import { isListedAsDown } from "#src/core/what-if/format-what-if.ts";
+import { addedHarmPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
+import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import { soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { answerTimed } from "./answer-timed.ts";
@@ -51,9 +56,8 @@ export function* answerCombinations(
   const [first] = pairs;
   if (first === undefined) {
     const caveat =
-      singles.length > 0
-        ? `${formatQuantity(singles.length, "single failure")} already ${singles.length === 1 ? "does" : "do"}`
-        : report.verdict.overloaded && "the design is already overloaded";
+      singles.length > 0 &&
+      `${formatQuantity(singles.length, "single failure")} already ${singles.length === 1 ? "does" : "do"}`;
     return succeed({
       ...shared,
       outcome: caveat || isPartial ? "warning" : "good",
@@ -66,7 +70,7 @@ export function* answerCombinations(
   }
   const timed = yield* answerTimed(state, { type: "failure", effects: first.effects });
   if (!timed.ok) return timed;
-  const singlesAreWorse = sumBy(singles, failedPerYear) > sumBy(pairs, failedPerYear);
+  const singlesAreWorse = sumBy(singles, harmPerYear) > sumBy(pairs, harmPerYear);
   const overlap = formatDurationMs(first.effects[0]?.forMs);
   return succeed({
     ...timed.value,
@@ -74,24 +78,30 @@ export function* answerCombinations(
     outcome: first.timesPerYear >= likelyPerYear ? "bad" : "warning",
     result: `Losing ${describeFailure(state, first)} ${describeHarm(state, first)}`,
     reason: `${formatFrequency(first.timesPerYear)}${singlesAreWorse ? ", but single failures are the bigger problem" : ""}.`,
-    notes: [...shared.notes, `The table shows the first pair for ${overlap}, its mean overlap.`, ...timed.value.notes],
+    notes: unique([
+      ...shared.notes,
+      `The table shows the first pair for ${overlap}, its mean overlap.`,
+      ...timed.value.notes,
+    ]),
   });
 }
 
-function failedPerYear({ timesPerYear, failedPerSecond, effects }: HarmfulFailure): number {
-  return (timesPerYear * failedPerSecond * (effects[0]?.forMs ?? 0)) / 1000;
+function harmPerYear({ timesPerYear, journeys, effects }: HarmfulFailure): number {
+  return (timesPerYear * sumBy(journeys, addedHarmPerSecond) * (effects[0]?.forMs ?? 0)) / 1000;
 }
 
 function rankSingles({ report }: SolvedState, singles: readonly HarmfulFailure[]): readonly HarmfulFailure[] {
   const counted = new Set(idsOf(headlineJourneys(report, "availability")));
   // Weighs the journeys equally, because a rare one, such as a purchase, can matter the most. Rounding keeps ties.
   const downtime = ({ timesPerYear, journeys, effects }: HarmfulFailure): number => {
-    const errors = sumBy(journeys, ({ id, errorRate }) => (counted.has(id) ? errorRate : 0));
+    const errors = sumBy(journeys, ({ id, before, after }) =>
+      counted.has(id) ? sharesOf(before).ok - sharesOf(after).ok : 0,
+    );
     return roundToDigits(timesPerYear * (effects[0]?.forMs ?? 0) * errors, 2);
   };
   const harmsOnlyJobs = ({ journeys }: HarmfulFailure): number =>
     Number(journeys.length > 0 && !journeys.some(({ id }) => counted.has(id)));
-  return singles.toSorted(descending(failedPerYear)).sort(descending(downtime)).sort(ascending(harmsOnlyJobs));
+  return singles.toSorted(descending(harmPerYear)).sort(descending(downtime)).sort(ascending(harmsOnlyJobs));
 }
 
 function listItems(
@@ -139,45 +149,51 @@ function describeFailure({ design, report }: SolvedState, { effects }: HarmfulFa
 
 function describeHarm(state: SolvedState, failure: HarmfulFailure): string {
   const { design, analysis, catalog, report } = state;
-  const { effects, journeys, overloaded, stalls } = failure;
+  const { effects, journeys, overloaded } = failure;
   const [first] = journeys;
   if (first === undefined) return "starts an overload that doesn't end by itself";
   const isAwaited = (id: string): boolean => journeys.some((journey) => waitsFor(analysis, [journey.id], id));
+  const relieved = relievedAnalysis(analysis, catalog, report.load);
   const stopped = nodeNames(
     design,
     zoneLosses(analysis.compiled.resolved, zonesDownIn(design, effects))
       .filter((loss) => isListedAsDown(design, loss) && isAwaited(loss.node))
       .map(({ node }) => node)
-      .sort(descending(soleFailureRates({ analysis, catalog, load: report.load }, effects))),
+      .sort(descending(soleFailureRates({ analysis: relieved, catalog, load: report.load }, effects))),
   );
   const saturated = overloaded
     .filter(isAwaited)
     .map((id) => (effects.length === 1 && effects[0]?.target === id ? "the rest" : nodeName(design, id)));
-  const errors = describeErrors(state, failure);
+  const errors = [...describeShare(state, failure, "failed"), ...describeShare(state, failure, "slow")];
   return joinWithAnd([
     ...(stopped.length > 0 ? [`takes down ${formatNameList(stopped, 4)}`] : []),
     ...(saturated.length > 0 ? [`saturates ${formatNameList(saturated, 2)}`] : []),
-    ...(errors === null ? [] : [`${stalls ? "fails or stalls" : "fails"} ${errors}`]),
-    ...(errors === null && saturated.length === 0
+    ...errors,
+    ...(errors.length === 0 && saturated.length === 0
       ? [`misses the latency SLO of ${journeyName(design, first.id)}`]
       : []),
   ]);
 }
 
 /** Names the journeys, because a small percentage of all requests can be the whole of an important journey. */
-function describeErrors({ design, report }: SolvedState, { journeys, failedPerSecond }: HarmfulFailure): string | null {
-  const percent = (fraction: number): string => formatPercent(roundToDigits(fraction, 2), { digits: 2 });
-  const failing = journeys
-    .filter(({ errorRate }) => errorRate > minErrorRate)
-    .sort(descending(({ errorRate }) => roundToDigits(errorRate, 2)));
-  if (failing.length === 0) return null;
-  const total = `${percent(failedPerSecond / sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond))} of requests`;
-  const isUniform = new Set(failing.map(({ errorRate }) => percent(errorRate))).size === 1;
-  if (isUniform && failing.length === report.journeys.length) return total;
-  const named = failing
-    .slice(0, maxListedJourneys)
-    .map(({ id, errorRate }) => `${percent(errorRate)} of ${journeyName(design, id)}`);
-  return failing.length > maxListedJourneys ? `${total} (including ${joinWithAnd(named)})` : joinWithAnd(named);
+function describeShare(
+  { design, report }: SolvedState,
+  failure: HarmfulFailure,
+  of: "failed" | "slow",
+): readonly string[] {
+  const verb = of === "failed" ? "fails" : "slows";
+  const shareOf = ({ after }: OutcomeChange): number => sharesOf(after)[of];
+  const percentOf = (change: OutcomeChange): string => formatShare(shareOf(change));
+  const affected = failure.journeys
+    .filter((journey) => isWorse(journey) && shareOf(journey) > minErrorRate)
+    .sort(descending((journey) => roundToDigits(shareOf(journey), 2)));
+  if (affected.length === 0) return [];
+  const total = `${verb} ${percentOf(failure)} of requests`;
+  if (unique(affected.map(percentOf)).length === 1 && affected.length === report.journeys.length) return [total];
+  const named = joinWithAnd(
+    affected.slice(0, maxListedJourneys).map((each) => `${percentOf(each)} of ${journeyName(design, each.id)}`),
+  );
+  return [affected.length > maxListedJourneys ? `${total} (including ${named})` : `${verb} ${named}`];
 }
 
 function formatFrequency(timesPerYear: number): string {
@@ -203,10 +219,10 @@ function describeSearch(
       untried > 0 && left,
     ],
     [
-      `A failure counts if, after failover, it fails more than ${formatPercent(minErrorRate)} of a journey's requests${slos.length > 0 ? " or misses a latency SLO." : ". Set a latency SLO to also find slowdowns."}`,
-      (report.verdict.overloaded || slos.some(({ met }) => !met)) &&
-        "Errors and missed SLOs that the design already has don't count.",
+      `A failure counts if, after failover, it fails or slows more than ${formatPercent(minErrorRate)} of a journey's requests${slos.length > 0 ? " or misses a latency SLO." : ". Set a latency SLO to also find slowdowns."}`,
+      slos.some(({ met }) => !met) && "Errors and missed SLOs that the design already has don't count.",
     ],
+    ...(report.nodes.some(isOverloaded) ? [[asIfFixedNote]] : []),
     ["Pairs are independent failures. A shared cause, such as a bad deployment, is usually more likely."],
   ].map((sentences) => joinNonEmpty(sentences, " "));
 }

@@ -1,7 +1,6 @@
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
-import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { FailureCombinations, HarmfulFailure } from "#src/core/results/what-if-answer.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -10,7 +9,6 @@ import { hourMs, hoursPerYear, minuteMs } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "../assess-outage.ts";
 import type { Baseline } from "../baseline.ts";
-import { hasStalls } from "../describe-journey-impact.ts";
 import type { Outage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 import { affectedByEffects, targetedNodes } from "../scenario-analysis.ts";
@@ -161,24 +159,21 @@ function listCandidates({ analysis }: Baseline, events: readonly ToleratedFailur
 
 function summarize(
   { effects, unavailability, failuresPerHour }: RatedFailure,
-  { failedPerSecond, journeys, saturated, moreLoaded }: Consequence,
+  { before, after, journeys, saturated }: Consequence,
 ): HarmfulFailure {
-  // At exactly 100%, a queue is unbounded although it has no growth rate.
-  const causes =
-    saturated.length > 0
-      ? saturated.filter(({ blockedBy }) => blockedBy === undefined)
-      : moreLoaded.filter(({ utilizationAfter }) => saturates(utilizationAfter));
+  const causes = saturated.filter(({ blockedBy }) => blockedBy === undefined);
   const minutes = roundToDigits(((unavailability / failuresPerHour) * hourMs) / minuteMs, 2);
   return {
     effects: effects.map((effect) => ({ ...effect, forMs: Math.max(1, Math.round(minutes * minuteMs)) })),
     timesPerYear: failuresPerHour * hoursPerYear,
-    failedPerSecond,
+    before,
+    after,
     journeys: journeys.map((journey) => ({
       id: journey.id,
-      errorRate: journey.failedPerSecond / journey.offeredPerSecond,
+      before: journey.before,
+      after: journey.after,
       missesLatencySlo: journey.missedTargets.length > 0,
     })),
     overloaded: causes.map(({ node }) => node),
-    stalls: hasStalls(journeys),
   };
 }

@@ -2,7 +2,9 @@ import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { excluding, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { isOverloadedOrBlocked, isThrottled } from "#src/core/results/loads-report.ts";
+import { excluding, maxOf } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -15,8 +17,10 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
+import { describeOutageImpact } from "../describe-journey-impact.ts";
 import { describeRecoveryDelay, listNodes } from "../format-what-if.ts";
 import type { Consequence } from "../outage-impact-types.ts";
+import { addedFailuresPerSecond, isWorse } from "../outcome-change.ts";
 import { findDetector } from "./describe-detection.ts";
 import { describeBlockedTransactions, describeImpact } from "./describe-impact.ts";
 import { describeLostData, noBackup } from "./describe-recovery.ts";
@@ -75,8 +79,8 @@ export const answerers: Readonly<
 
   usersSee({ consequence: { journeys, interruption, fallbacks, goneWithout }, design }) {
     const affected = journeys.length > 0 ? journeys : (interruption?.journeys ?? []);
-    const failing = affected.filter(({ failedPerSecond }) => failedPerSecond > 0);
-    const slow = excluding(affected, failing);
+    const failing = affected.filter((each) => isWorse(each) && addedFailuresPerSecond(each) > 0);
+    const slow = affected.filter((each) => isBacklogged(each.after) || !failing.includes(each));
     const symptoms = Object.entries({
       "errors in": listJourneys(design, failing),
       "fallback responses from": listNodes(design, fallbacks),
@@ -164,7 +168,9 @@ export const answerers: Readonly<
     if (headroom === null || demandUtilization === 0)
       return known(`It can handle ${formatRateOf(capacityPerSecond)} and currently has no traffic.${limit}`);
     const opening =
-      demandUtilization >= 1 ? "Yes. It's already" : `Yes, at ${formatLimit(headroom)} its current load. It now runs`;
+      isOverloadedOrBlocked(metrics) || isThrottled(metrics)
+        ? "Yes. It's already"
+        : `Yes, at ${formatLimit(headroom)} its current load. It now runs`;
     return known(`${opening} at ${formatUtilization(demandUtilization)} utilization.${limit}`);
   },
 
@@ -190,17 +196,15 @@ function listJourneys(design: Design, journeys: Consequence["journeys"]): string
 }
 
 function describeDegradedMode({ consequence, design, report }: OutageFacts): string {
-  const { journeys, interruption, fallbacks, goneWithout, dropped, backlogs, verdict, failedPerSecond } = consequence;
+  const { journeys, interruption, fallbacks, goneWithout, dropped, backlogs, verdict } = consequence;
   if (verdict === "fine") return "Yes. Users aren't affected.";
-  const lost = journeys.filter((journey) => journey.verdict === "lost");
+  const lost = journeys.filter(({ after }) => isDown(after));
   if (lost.length === report.journeys.length) return "No. All requests fail.";
   if (lost.length > 0) {
     const degraded = listJourneys(design, excluding(journeys, lost));
     return `Not for ${listJourneys(design, lost)}. ${degraded ? `Service is degraded for ${degraded}` : "The other journeys keep working"}.`;
   }
-  const offered = sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond);
-  if (failedPerSecond > 0)
-    return `Partially. ${formatPercent(1 - failedPerSecond / offered)} of requests still succeed.`;
+  if (journeys.some(isWorse)) return `Partially. ${capitalize(describeOutageImpact(design, consequence))}.`;
   if (interruption !== null) return `Yes, after a ${formatDurationMs(interruption.lastsMs)} failover.`;
   if (fallbacks.length > 0) return `Yes. Requests fall back to ${listNodes(design, fallbacks)}.`;
   if (goneWithout.length > 0) return `Yes. Requests succeed without data from ${listNodes(design, goneWithout)}.`;

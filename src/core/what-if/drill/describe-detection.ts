@@ -1,9 +1,11 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { maxBy, maxOf } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeUtilizationRise, listNodes, mostLoadedOf } from "../format-what-if.ts";
+import { isWorse } from "../outcome-change.ts";
 import { isFromBroker, listCallers, type OutageFacts } from "./outage-facts.ts";
 
 export function describeDetection(facts: OutageFacts): string {
@@ -51,20 +53,20 @@ function describeDetector(facts: OutageFacts): string {
 /** Error rate increase for the suggested alert. If half of the outage's increase is lower, that's used instead. */
 const defaultAlertRate = 0.01;
 /** Error rates below this value are too small to measure. */
-const minMeasurableRate = 1e-6;
+const minMeasurableRate = 1e-5;
 
-function describeAlert({ consequence, design, report, name }: OutageFacts): string {
+function describeAlert({ consequence, design, name }: OutageFacts): string {
   const { journeys, interruption, backlogs, fallbacks, goneWithout, dropped } = consequence;
-  const worst = maxBy(
-    [...journeys, ...(interruption?.journeys ?? [])].filter(({ failedPerSecond }) => failedPerSecond > 0),
-    (item) => item.failedPerSecond / item.offeredPerSecond,
-  );
+  const affected = [...journeys, ...(interruption?.journeys ?? [])].filter(isWorse);
+  const worst = maxBy(affected, ({ before, after }) => sharesOf(after).failed - sharesOf(before).failed);
   if (worst !== undefined) {
-    const errorRate = itemById(report.journeys, worst.id)?.errorRate ?? 0;
-    const baselineRate = errorRate < minMeasurableRate ? 0 : errorRate;
-    const increase = worst.failedPerSecond / worst.offeredPerSecond;
-    const threshold = baselineRate + Math.min(defaultAlertRate, increase / 2);
-    return `Alert if the ${journeyName(design, worst.id)} error rate exceeds ${formatPercent(threshold, { digits: 2 })}. It's ${formatPercent(baselineRate)} normally and ${formatPercent(Math.min(1, baselineRate + increase))} during the outage.`;
+    const journey = journeyName(design, worst.id);
+    const usual = sharesOf(worst.before).failed;
+    const during = sharesOf(worst.after).failed;
+    if (during - usual < minMeasurableRate) return `Alert on the latency of ${journey}, which keeps growing.`;
+    const threshold = formatShare(usual + Math.min(defaultAlertRate, (during - usual) / 2));
+    const normally = formatShare(usual < minMeasurableRate ? 0 : usual);
+    return `Alert if the ${journey} error rate exceeds ${threshold}. It's ${normally} normally and ${formatShare(during)} during the outage.`;
   }
   for (const { id, missedTargets } of journeys)
     for (const { percentile, ms } of missedTargets)

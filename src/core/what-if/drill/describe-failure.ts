@@ -21,10 +21,10 @@ export function describeFailure(facts: OutageFacts): string {
         : `Expect this ${frequency}${note}.`,
     );
   }
-  if (!kind.isContainer && metrics !== null && metrics.arrivalsPerSecond >= minRate) {
+  if (!kind.isContainer && metrics !== null && metrics.demandPerSecond >= minRate) {
     const subject =
       extent === "instance" && unitsActive * partitions > 1 ? "Together, the instances receive" : "It receives";
-    sentences.push(`${subject} ${formatRateOf(metrics.arrivalsPerSecond)}.`);
+    sentences.push(`${subject} ${formatRateOf(metrics.demandPerSecond)}.`);
   }
   return sentences.join(" ");
 }

@@ -9,13 +9,10 @@ const maxJourneyLines = 4;
 
 export function describeImpact(facts: OutageFacts): string {
   const { design, consequence } = facts;
-  const { fullestNext, moreLoaded } = consequence;
-  // Mention the next bottleneck only if the outage increases its load.
-  const isBusier = moreLoaded.some(({ node }) => node === fullestNext?.node);
   const users = [...describeUserImpact(design, consequence)];
   const more = users.length - maxJourneyLines;
   if (more > 1) users.splice(maxJourneyLines, more, `${formatCount(more)} more journeys are affected.`);
-  const load = describeLoadImpact(design, { ...consequence, fullestNext: isBusier ? fullestNext : null });
+  const load = describeLoadImpact(design, consequence);
   return [...users, ...describeBlockedTransactions(facts), ...load].join(" ");
 }
 

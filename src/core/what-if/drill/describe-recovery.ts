@@ -1,7 +1,9 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { countErrors } from "../describe-journey-impact.ts";
 import { describeBacklogs, describeDataLoss, describeRecoveryDelay, formatRtoClause } from "../format-what-if.ts";
 import type { Consequence } from "../outage-impact-types.ts";
+import { addedFailuresPerSecond } from "../outcome-change.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
 export function describeRecovery(facts: OutageFacts): string {
@@ -15,14 +17,17 @@ export function describeRecovery(facts: OutageFacts): string {
   ].join(" ");
 }
 
-/** Counts the requests that fail during the failover and from then until the repair. */
-export function countFailedRequests({ failedPerSecond, loss: outage, interruption, transition }: Consequence): {
+/** Counts the requests that the outage fails, during the failover and from then until the repair. */
+export function countFailedRequests(
+  { journeys, loss: outage, interruption, transition }: Consequence,
+  rateOf = addedFailuresPerSecond,
+): {
   readonly duringFailover: number;
   readonly untilRepair: number;
 } {
   return {
-    duringFailover: interruption === null ? 0 : countErrors(transition ?? interruption),
-    untilRepair: (failedPerSecond * (outage.repairMs ?? 0)) / 1000,
+    duringFailover: interruption === null ? 0 : countErrors(transition ?? interruption, rateOf),
+    untilRepair: (sumBy(journeys, rateOf) * (outage.repairMs ?? 0)) / 1000,
   };
 }
 

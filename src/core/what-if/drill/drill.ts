@@ -1,8 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureAnswers, FailureExtent, FailureStep } from "#src/core/design/failure-answers.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMoney } from "#src/core/util/format.ts";
-import { describeBusiest, formatOutageName, sentenceCase } from "../format-what-if.ts";
+import { formatCount, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
+import { formatOutageName, sentenceCase } from "../format-what-if.ts";
 import { isNodeOutage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 import { describeDetection } from "./describe-detection.ts";
@@ -72,7 +73,8 @@ function describeHeadroom({ consequence, design, name }: OutageFacts): string {
   const { fullestNext } = consequence;
   if (fullestNext === null || fullestNext.utilization < 0.01)
     return `An outage of ${name} needs no further mitigation.`;
-  return `This outage is harmless as long as there's headroom. During the outage, the busiest component is ${describeBusiest(design, fullestNext)}.`;
+  const busiest = `${nodeName(design, fullestNext.node)}, at ${formatUtilization(fullestNext.utilization)} utilization`;
+  return `This outage is harmless as long as there's headroom. During the outage, the busiest component is ${busiest}.`;
 }
 
 function generalAdvice(facts: OutageFacts): string {

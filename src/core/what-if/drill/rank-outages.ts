@@ -3,6 +3,7 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { isNodeOutage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
+import { addedHarmPerSecond } from "../outcome-change.ts";
 import type { WhatIf } from "../what-if.ts";
 import { countFailedRequests } from "./describe-recovery.ts";
 
@@ -15,7 +16,7 @@ interface RankedOutage {
 
 const ranks = { lost: 2, degraded: 1, fine: 0 } as const;
 
-/** Ranks component, instance, zone, and region outages by total failed requests, then by other impact. */
+/** Ranks component, instance, zone, and region outages by total failed or slow requests, then by other impact. */
 export function rankOutages(design: Design, { consequences }: WhatIf): readonly RankedOutage[] {
   const rows = consequences
     .filter(({ loss: outage }) => isNodeOutage(outage))
@@ -41,15 +42,15 @@ export function compareImpact(one: Consequence, other: Consequence): number {
 }
 
 /**
- * Returns an outage's sort key: failed requests, error rate (a connection has no repair time), severity, queued messages,
- * lost writes, and highest utilization.
+ * Returns an outage's sort key: failed or slow requests, their rate (a connection has no repair time), severity,
+ * queued messages, lost writes, and highest utilization.
  */
 function impactKeyOf(consequence: Consequence): readonly number[] {
   const { verdict, backlogs, dataLosses, saturated, moreLoaded } = consequence;
-  const { duringFailover, untilRepair } = countFailedRequests(consequence);
+  const { duringFailover, untilRepair } = countFailedRequests(consequence, addedHarmPerSecond);
   return [
     duringFailover + untilRepair,
-    consequence.loss.repairMs === null ? consequence.failedPerSecond : 0,
+    consequence.loss.repairMs === null ? sumBy(consequence.journeys, addedHarmPerSecond) : 0,
     ranks[verdict],
     sumBy(backlogs, ({ messages }) => messages ?? 0),
     sumBy(dataLosses, ({ writes }) => writes ?? 0),

@@ -2,6 +2,8 @@ import { MessageCircleQuestionMark } from "lucide-react";
 import { useState } from "react";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatOutageName, hasZones } from "#src/core/what-if/format-what-if.ts";
@@ -138,8 +140,7 @@ function OutageResults({ design, whatIf, search, onPick, isComplete }: OutageRes
         {harmlessCount === 0 ? null : (
           <div>
             <PaneLink aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-              {isExpanded ? "Hide" : "Show"} {formatQuantity(harmlessCount, "failure")} with no{" "}
-              {whatIf.lostBefore.length > 0 ? "further impact" : "lasting impact"}
+              {isExpanded ? "Hide" : "Show"} {formatQuantity(harmlessCount, "failure")} with no lasting impact
             </PaneLink>
           </div>
         )}
@@ -163,10 +164,14 @@ function isFolded({ verdict, loss }: Consequence): boolean {
   return verdict === "fine" && (loss.zoneLosses ?? []).length === 0;
 }
 
-function summarizeOutages(design: Design, { lostBefore, load, leftOut, overBudget = 0 }: WhatIf): string {
-  const atLoad = `${formatMultiple(load)} peak load`;
-  if (lostBefore.length > 0)
-    return `${lostBefore.map((id) => journeyName(design, id)).join(", ")}: almost all requests time out at ${atLoad}, which masks the impact of outages.`;
+function summarizeOutages(design: Design, { alreadyDown, isRelieved, load, leftOut, overBudget = 0 }: WhatIf): string {
   const skipped = leftOut + overBudget;
-  return `Choose what fails. Failures are ranked by the requests that fail until the repair, at ${atLoad}. A tolerated failure can still cause errors until health checks detect it.${skipped === 0 ? "" : ` Outages not analyzed: ${formatCount(skipped)}.`}`;
+  const down = alreadyDown.map((id) => journeyName(design, id)).join(", ");
+  const sentences = [
+    `Choose what fails. Failures are ranked by the requests that they affect at ${formatMultiple(load)} peak load.`,
+    isRelieved === true && asIfFixedNote,
+    down !== "" && `Down even without an outage, and so not checked: ${down}.`,
+    skipped > 0 && `Outages not analyzed: ${formatCount(skipped)}.`,
+  ];
+  return joinNonEmpty(sentences, " ");
 }

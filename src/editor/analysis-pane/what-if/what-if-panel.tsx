@@ -30,7 +30,6 @@ import { onNextFrame } from "#src/editor/widgets/schedule.ts";
 import { usePaneSlots } from "../pane-slots.ts";
 import { PaneNote } from "../pane-text.tsx";
 import { AnswerView } from "./answer-view.tsx";
-import { OutageDetails } from "./outage-details.tsx";
 import { OutagePicker } from "./outage-picker.tsx";
 import { QuestionInputs, withSwapDefaults } from "./question-inputs.tsx";
 import { RepairBanner } from "./repair-banner.tsx";
@@ -177,14 +176,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
           <LazyGrowthView multiple={question.multiple} />
         </Suspense>
       ) : (
-        <>
-          <AnswerView question={question} />
-          {effects.length === 1 && (effect?.type === "down" || effect?.type === "partition") ? (
-            <RiskDisclosure title="Outage details">
-              <OutageDetails design={design} effect={effect} />
-            </RiskDisclosure>
-          ) : null}
-        </>
+        <AnswerView question={question} />
       )}
     </section>
   );

@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { DrillContext } from "#src/core/what-if/drill/outage-facts.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
@@ -51,6 +52,7 @@ export function DrillDialog({ view }: { readonly view: DrillView }) {
           options={pages}
           onChange={(page) => onViewChange({ ...view, page })}
         />
+        {whatIf?.isRelieved && <p className={styles["note"]}>{asIfFixedNote}</p>}
         {context === null || whatIf === null || !isComplete ? (
           <AnalysisProgress />
         ) : (

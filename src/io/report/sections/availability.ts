@@ -1,7 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityCaveat, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { describeDetection } from "#src/core/what-if/drill/describe-detection.ts";
@@ -46,7 +48,8 @@ export function availabilitySection(context: ReportContext): Blocks {
   return [
     heading(2, "Availability"),
     ...text(headline(context)),
-    ...(whatIf !== null && whatIf.lostBefore.length + whatIf.leftOut + (whatIf.overBudget ?? 0) > 0
+    ...text(report.nodes.some(isOverloaded) ? asIfFixedNote : ""),
+    ...(whatIf !== null && whatIf.alreadyDown.length + whatIf.leftOut + (whatIf.overBudget ?? 0) > 0
       ? text(`${formatWhatIfHeadline(whatIf)}.`)
       : []),
     ...table(

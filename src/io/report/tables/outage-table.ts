@@ -13,6 +13,7 @@ import {
   outageLevelOf,
 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { addedHarmPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { type Blocks, type RichCell, strong, titledList } from "../document.ts";
 import { dataTable } from "./data-table.ts";
@@ -28,6 +29,9 @@ export function outageTable(design: Design, whatIf: WhatIf, consequences: readon
       const level = outageLevelOf(consequence);
       // A component that the outage adds no load to would repeat in every row.
       const busiest = saturated[0] ?? (moreLoaded.some(({ node }) => node === fullestNext?.node) ? fullestNext : null);
+      const shown = consequence.journeys.some(isWorse)
+        ? consequence
+        : (consequence.transition ?? consequence.interruption);
       return {
         Failure: formatOutageName(design, loss),
         Impact: {
@@ -35,11 +39,8 @@ export function outageTable(design: Design, whatIf: WhatIf, consequences: readon
           tone: levels[level],
           value: Object.keys(levels).indexOf(level),
         },
-        Errors: pairCell(
-          formatOutageErrors(consequence),
-          consequence.failedPerSecond || (consequence.transition ?? consequence.interruption)?.failedPerSecond,
-        ),
-        Bottleneck: pairCell(
+        Requests: pairCell(formatOutageErrors(consequence), shown && addedHarmPerSecond(shown)),
+        Busiest: pairCell(
           busiest ? [formatUtilization(busiest.utilization), nodeName(design, busiest.node)] : [],
           busiest?.utilization,
         ),
@@ -53,7 +54,7 @@ function pairCell([text = "", note = ""]: readonly string[], value: number | nul
   return { text, note, value };
 }
 
-/** Sorts by the requests that fail until the repair, most first. Tolerated outages come last. */
+/** Sorts by the requests that fail or are slow until the repair, most first. Tolerated outages come last. */
 export const sortByImpact = (consequences: readonly Consequence[]): readonly Consequence[] =>
   consequences
     .toSorted((a, b) => compareImpact(b, a))

@@ -4,6 +4,7 @@ import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
+import { isUnusable } from "#src/core/what-if/outcome-change.ts";
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -30,13 +31,12 @@ export function checkOutage(
     // The total outage of a sharded database takes down every shard, but the condition is about one.
     return extent === "one" || match.isPerShard === true ? isLeast : scope !== "instance";
   };
-  const { consequences, lostBefore } = analyzed.outages(isTested);
+  const { consequences } = analyzed.outages(isTested);
   const journeyReport = itemById(report.journeys, journey);
   const overloaded =
     sketch === null || journeyReport === undefined ? undefined : findOverloadedNode(analyzed, journeyReport);
-  // Fail explicitly if the journey is down even without an outage. Otherwise, it would pass because no outage makes it
-  // worse.
-  if (lostBefore.includes(journey) || overloaded !== undefined) {
+  // The outage results assume that an overload is fixed, so they would pass.
+  if ((journeyReport?.outcome && isUnusable(journeyReport.outcome)) || overloaded !== undefined) {
     const overload = describeOverload(analyzed);
     const found = `${name} fails even without an outage${overload ? `: ${overload}` : ""}`;
     return { holds: false, at: [journey], found, ...(overload !== null && overloadFailure(analyzed, overloaded?.id)) };
