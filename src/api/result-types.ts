@@ -16,6 +16,8 @@ export interface Analysis {
     /** Set until you confirm the flow that an import guessed. To do that, answer `questions`. */
     readonly isFlowGuessed?: true;
   };
+  /** Max throughput as the answer shows it, unrounded. Null if no limit was found, or if requests fail below it. */
+  readonly maxThroughputPerSecond: number | null;
   /** The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts, if any. */
   readonly loadLimit: {
     /**
@@ -56,7 +58,13 @@ export interface Analysis {
   readonly questions: readonly Question[];
   readonly journeys: readonly AnalysedJourney[];
   readonly nodes: readonly AnalysedPart[];
-  readonly edges: readonly { readonly id: string; readonly callsPerSecond: number; readonly bytesPerSecond: number }[];
+  /** Views show `demandPerSecond`, the call rate if nothing ran short. `callsPerSecond` is with today's capacity. */
+  readonly edges: readonly Readonly<{
+    id: string;
+    demandPerSecond: number;
+    callsPerSecond: number;
+    bytesPerSecond: number;
+  }>[];
   readonly risks: readonly Risk[];
   readonly warnings: readonly string[];
   /** The prediction for each measurement. Absent if the design has none. */
@@ -120,6 +128,8 @@ export interface Verdict {
   readonly unread?: Readonly<{ sources: readonly string[]; rates: readonly string[]; unconnected?: readonly string[] }>;
   /** Demand exceeds a capacity or a vendor quota, or a journey completes no requests. */
   readonly overloaded: boolean;
+  /** The overloaded components, with the journeys that each fails or slows. The first fails the most requests. */
+  readonly overloads?: readonly Readonly<{ node: string; journeys: readonly string[] }>[];
   /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */
   readonly unboundedLoopEdge?: string;
   /** The consumers that fall behind, or whose messages are never processed. Largest rate first. */
@@ -162,6 +172,8 @@ export type Percentiles<Value> = Readonly<Record<"mean" | "p50" | "p90" | "p95" 
 export interface AnalysedJourney {
   readonly id: string;
   readonly offeredPerSecond: number;
+  /** Adds up to `offeredPerSecond`. Slow requests succeed after they wait in a backlog. Null if it wasn't checked. */
+  readonly outcome: Readonly<{ okPerSecond: number; slowPerSecond: number; failedPerSecond: number }> | null;
   readonly completedPerSecond: number | null;
   /** Latency of completed requests. Null if it's unbounded. */
   readonly latencyMs: Percentiles<number | null>;
@@ -202,13 +214,15 @@ export interface AnalysedJourney {
 
 export interface AnalysedPart {
   readonly id: string;
+  /** `busy` is above the utilization target, `throttled` is at a rate limit, and `blocked` waits for `blockedBy`. */
+  readonly state: "idle" | "ok" | "busy" | "overloaded" | "throttled" | "blocked" | "down";
   readonly arrivalsPerSecond: number;
   readonly rejectedPerSecond: number;
   /** Fraction of servers that are busy. */
   readonly utilization: number;
-  /** Arrival rate plus the requests that overloaded components hold back. */
+  /** The request rate if no component ran out of capacity. */
   readonly demandPerSecond: number;
-  /** Demand divided by capacity, which the editor, the CLI, and reports show as utilization. At most 1 if blocked. */
+  /** Demand divided by capacity, which the editor, the CLI, and reports show as utilization. */
   readonly demandUtilization: number;
   /** ID of the overloaded component that this one's threads or connections wait for. */
   readonly blockedBy?: string;
@@ -286,96 +300,6 @@ export interface Simulation {
     utilization: number;
     queueLength: number;
   }>[];
-}
-
-export interface Plan {
-  readonly format: "plimsoll-plan";
-  readonly version: 1;
-  /** Changes to the instance count, with the settings to apply. Those are null if auto-sizing makes the change. */
-  readonly changes: readonly Readonly<{
-    node: string;
-    from: number;
-    to: number;
-    settings: Record<string, unknown> | null;
-  }>[];
-  /** More units or a higher quota for managed services, with the settings to apply. */
-  readonly unitChanges: readonly Readonly<{ node: string; title: string; settings: Record<string, unknown> }>[];
-  /** Components whose problem can't be fixed by adding instances. */
-  readonly stuck: readonly { readonly node: string; readonly reason: string }[];
-  readonly before: Plan["after"];
-  readonly after: Readonly<{ instances: number; maxLoad: number | null; monthlyCost: number | null; verdict: Verdict }>;
-}
-
-/** The fields that `steps` adds to a `Plan`, whose own fields still describe adding only instances and units. */
-export interface ScalingSteps {
-  readonly steps: readonly ScalingStep[];
-  /** Why the plan ends before its load, such as a hot key. Null if it gets there. */
-  readonly stop: Readonly<{ load: number; bottleneck: ScalingBottleneck; reason: string }> | null;
-  /** Facts about the whole plan, such as its traffic mix and the single points of failure that remain. */
-  readonly notes: readonly Readonly<{ title: string; text: string }>[];
-}
-
-/** One architecture and the loads that it serves, as multiples of the peak load. */
-export interface ScalingStep {
-  readonly fromLoad: number;
-  readonly toLoad: number;
-  /** Days until traffic reaches `fromLoad`. Null unless the requirements set a growth rate. */
-  readonly neededInDays: number | null;
-  /** The limit that forces the change. Null if the step keeps today's architecture. */
-  readonly bottleneck: ScalingBottleneck | null;
-  readonly change: {
-    /** `review-slo` means that no change meets an SLO even at today's load, so later steps ignore that SLO. */
-    readonly type: "instances" | "architecture" | "add-traffic" | "review-slo";
-    readonly title: string;
-    readonly moves: readonly ScalingMove[];
-  };
-  /** Capacities and vendor limits to confirm before spending. Only the first sized step has them. */
-  readonly checks?: readonly string[];
-  /** Counts, such as instances or shards, before the step, at `fromLoad`, and at `toLoad`. */
-  readonly sizes: readonly Readonly<{
-    node: string;
-    type: string;
-    before: number;
-    from: number;
-    to: number;
-    nouns?: readonly [string, string?];
-    prerequisite?: string;
-  }>[];
-  /** US dollars per month at `toLoad`. Null if no component has a price. */
-  readonly monthlyCost: number | null;
-  /** p99 latency of the slowest journey at `toLoad`. */
-  readonly p99Ms: number | null;
-  /** The ID of that journey. */
-  readonly slowestJourney?: string | undefined;
-  /** The next best change, with its cost and latency at `load`. */
-  readonly runnerUp: Readonly<{
-    move: ScalingMove;
-    load: number;
-    monthlyCost: number | null;
-    p99Ms: number | null;
-  }> | null;
-  /** Changes that would help if the design allowed them. */
-  readonly ruledOut: readonly Readonly<{ type: string; node: string; reason: string }>[];
-  /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
-  readonly design: Design;
-}
-
-export interface ScalingBottleneck {
-  readonly type: "utilization" | "latency" | "availability" | "retry-storm" | "cost";
-  readonly node?: string | null;
-  readonly journey?: string;
-  readonly description: string;
-}
-
-export interface ScalingMove {
-  /** Such as "cache", "read-replicas", or "shards". */
-  readonly type: string;
-  readonly node: string;
-  readonly title: string;
-  /** The load by which the change must be in place. */
-  readonly neededAtLoad: number;
-  readonly tradeOff: string;
-  readonly assumptions: readonly string[];
 }
 
 export interface MeasurementComparison {

@@ -2,11 +2,13 @@
 // so it imports nothing else.
 
 import type { Calibration, LoadTestRun } from "./calibration-types.ts";
-import type { Analysis, Design, Plan, ScalingSteps, Simulation } from "./result-types.ts";
+import type { Plan, ScalingSteps } from "./plan-types.ts";
+import type { Analysis, Design, Simulation } from "./result-types.ts";
 import type { Answered, Consequences } from "./what-if-types.ts";
 
 export type * from "./calibration-types.ts";
 export type * from "./likely-types.ts";
+export type * from "./plan-types.ts";
 export type * from "./result-types.ts";
 export type * from "./what-if-types.ts";
 

@@ -92,7 +92,10 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
   commands: () => formatCommandReference(createProgram()),
   functions: () => formatApiTypes(["types.ts"], "/**"),
   results: () =>
-    formatApiTypes(["result-types.ts", "what-if-types.ts", "likely-types.ts", "calibration-types.ts"], "export "),
+    formatApiTypes(
+      ["result-types.ts", "plan-types.ts", "what-if-types.ts", "likely-types.ts", "calibration-types.ts"],
+      "export ",
+    ),
   formats: () =>
     formatTable(
       ["Format", "Extension", "Includes", "Omits"],
