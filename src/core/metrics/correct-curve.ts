@@ -1,6 +1,7 @@
 import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { correctionLine } from "#src/core/results/latency-correction.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 
 type Series = readonly (number | null)[];
@@ -13,6 +14,14 @@ interface LatencyCurves {
   readonly band: readonly Series[];
 }
 
+export const bandLabel = "Likely p99, open-ended where overload is possible";
+
+/** Returns the points that were computed for a journey. */
+export function curveOf(curve: readonly LoadCurvePoint[], journeyId: string): readonly LoadCurvePoint[] {
+  return curve.filter(({ journeys }) => itemById(journeys, journeyId) !== undefined);
+}
+
+/** `curve` is the result of `curveOf`. */
 export function latencyCurves(
   curve: readonly LoadCurvePoint[],
   journey: JourneyReport,
@@ -42,17 +51,22 @@ export function latencyCurves(
   const p99 = series("p99");
   const band = new Map(itemById(likely?.journeys ?? [], journey.id)?.band?.map(({ load, p99Ms }) => [load, p99Ms]));
   // The band is analytic, so it takes the same correction as the curve, which it must contain.
-  const ends = [Math.min, Math.max].map((widen, end) =>
+  const [lows = [], highs = []] = [Math.min, Math.max].map((widen, end) =>
     curve.map(({ load }, index) => {
       const [ms, analyticMs, endMs] = [p99[index], points[index]?.p99, band.get(load)?.[end]];
       return ms == null || !analyticMs || endMs === undefined ? null : ms * widen(1, endMs / analyticMs);
     }),
   );
+  // Only the fastest samples survive a high load, which must not make the low end fall.
+  const risingLows = lows.map((low, index) => {
+    const highest = maxOf(lows.slice(0, index + 1), (ms) => ms ?? 0, 0);
+    return low === null ? null : Math.min(highest, p99[index] ?? low);
+  });
   const hasWidth = [...band.values()].some(([low, high]) => high > 1.01 * low);
   return {
     p50: series("p50"),
     p99,
-    band: hasWidth ? ends : [],
+    band: hasWidth ? [risingLows, highs] : [],
   };
 }
 

@@ -1,16 +1,20 @@
 import { palettes } from "#src/core/appearance/palette.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { bandLabel } from "#src/core/metrics/correct-curve.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { escapeXml, num, svgRect, svgText } from "../svg/svg-text.ts";
 import type { ReportImage } from "./document.ts";
 import { fontSizes, textArea } from "./page-layout.ts";
 
-/** One journey's latency. Each series has a value in milliseconds per rate of the chart, or null if it's unbounded. */
+/** One journey's latency. Each series has a value in milliseconds per rate, or null if it's unbounded. */
 export interface LatencyPanel {
   readonly title: string;
+  readonly rates: readonly number[];
+  readonly saturation: { readonly rate: number; readonly label: string } | null;
   readonly p50: readonly (number | null)[];
   readonly p99: readonly (number | null)[];
   /** The ends of the likely range of `p99`. Empty if it has none. */
@@ -22,9 +26,7 @@ export interface LatencyPanel {
 
 /** Rates are the design's total traffic in req/s. */
 interface LatencyChart {
-  readonly rates: readonly number[];
   readonly current: { readonly rate: number; readonly label: string };
-  readonly saturation: { readonly rate: number; readonly label: string } | null;
   readonly panels: readonly LatencyPanel[];
 }
 
@@ -62,20 +64,17 @@ const polyline = (points: readonly Point[], stroke: string, fill = "none"): stri
 const horizontal = (left: number, right: number, y: number, stroke: string): string =>
   `<path d="M${num(left)} ${num(y)}H${num(right)}" ${stroke}/>`;
 
-function drawLegend({ current, saturation, panels }: LatencyChart): string {
+function drawLegend({ current, panels }: LatencyChart): string {
+  const [cause, ...otherCauses] = unique(panels.flatMap(({ saturation }) => saturation?.label ?? []));
+  const saturated = otherCauses.length === 0 ? cause : "Saturated";
   const entries = [
     ["p99", strokes.p99],
     ...(panels.some(({ band }) => band.length > 0)
-      ? [
-          [
-            "Likely p99 (to the top if overload chance exceeds 10%)",
-            `stroke="${load}" stroke-opacity="${bandOpacity}" stroke-width="8"`,
-          ],
-        ]
+      ? [[bandLabel, `stroke="${load}" stroke-opacity="${bandOpacity}" stroke-width="8"`]]
       : []),
     ["p50", strokes.p50],
     [current.label, strokes.current],
-    ...(saturation === null ? [] : [[saturation.label, `stroke="${overWash}" stroke-width="8"`, "Saturated"]]),
+    ...(saturated === undefined ? [] : [[saturated, `stroke="${overWash}" stroke-width="8"`, "Saturated"]]),
   ];
   let left = 0;
   return entries
@@ -88,7 +87,8 @@ function drawLegend({ current, saturation, panels }: LatencyChart): string {
     .join("");
 }
 
-function drawPanel({ rates, current, saturation }: LatencyChart, panel: LatencyPanel, x: number, width: number) {
+function drawPanel({ current }: LatencyChart, panel: LatencyPanel, x: number, width: number) {
+  const { rates, saturation } = panel;
   const [left, right] = [x + axisWidth, x + width];
   const lastRate = rates[panel.p99.findLastIndex((ms) => ms !== null)] ?? 0;
   // Leave space for the saturated range. Beyond it, only a rate limit keeps the curve going.

@@ -148,7 +148,7 @@ function closedReport(
 }
 
 /** Returns the journey's bottleneck: the first of its nodes to saturate as all traffic grows proportionally. */
-function firstToSaturate(
+export function firstToSaturate(
   loadIndependent: LoadIndependent,
   journey: number,
 ): { readonly node: number; readonly load: number } | null {

@@ -1,6 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { loadCurve } from "#src/core/compile/analyze.ts";
+import { curveOf } from "#src/core/metrics/correct-curve.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import { required } from "#src/core/util/required.ts";
+import { runToEnd } from "#src/core/util/stepper.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { describeAccuracy } from "./latency-percentiles.tsx";
 import { findKneeLoad } from "./load-curve-section.tsx";
 import { loadThresholds } from "./load-thresholds.ts";
@@ -43,11 +50,28 @@ test("describeAccuracy mentions each latency model once", () => {
 });
 
 test("loadThresholds lists the knee, the latency SLO's limit, and saturation in order of load", () => {
-  const thresholds = loadThresholds(design, report, 2);
+  const thresholds = loadThresholds({ design, report, journey: journeyOf(report) }, 2);
   expect(thresholds.map(({ label, detail }) => `${label}: ${detail}`)).toEqual([
     "Knee: latency starts to outgrow throughput",
     "Max throughput: latency SLO of order",
     "Saturation: Orders API",
   ]);
   expect(thresholds.at(-1)?.load).toBeCloseTo(4, 2);
+});
+
+describe("two journeys that share no component", () => {
+  const sketch = sketchFrom("users reads 100/s -> shop api x1 200/s each; staff reads 100/s -> blog api x1 800/s each");
+  const variant = required(evaluateVariant({ design: sketch, catalog }), "variant");
+  const solved = variant.report();
+  const curve = runToEnd(loadCurve(variant.analysis));
+
+  test("each have a curve up to their own saturation point", () => {
+    const limits = solved.journeys.map((journey) => {
+      const limit = loadThresholds({ design: sketch, report: solved, journey }, null).at(-1)?.load ?? 0;
+      const lastStable = curveOf(curve, journey.id).findLast(({ journeys }) => journeys[0]?.p99 !== null);
+      expect(lastStable?.load).toBeCloseTo(0.995 * limit);
+      return Math.round(limit);
+    });
+    expect(limits).toEqual([2, 8]);
+  });
 });

@@ -1,14 +1,9 @@
 import { useEffect, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
-import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import {
-  formatThroughput,
-  isRaisedByScaling,
-  maxThroughputOf,
-  peakRateOf,
-} from "#src/core/metrics/headline-metrics.ts";
-import { formatLikelyRange } from "#src/core/metrics/text/likely-text.ts";
+import { bandLabel, curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
+import { formatThroughput, isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
@@ -37,13 +32,13 @@ const pendingKneeRow = {
 
 /** Charts a journey's latency or throughput as all traffic grows, and lists the loads at which behavior changes. */
 export function LoadCurveSection(props: JourneyViewProps) {
-  const { design, report, journey } = props;
+  const { report, journey } = props;
   const session = useSessionCommands();
   const [view, setView] = useState<View>("latency");
   useEffect(() => session.subscribeToCurve(), [session]);
   const curve = useSession((state) => state.curve);
   const likely = useLikelyRanges({ withBands: view === "latency" });
-  const thresholds = loadThresholds(design, report, curve === null ? null : findKneeLoad(curve, journey.id));
+  const thresholds = loadThresholds(props, curve === null ? null : findKneeLoad(curve, journey.id));
   const peakRate = peakRateOf(report);
   const rows = thresholds.map(({ label, detail, load, metric }) => ({
     Metric: { text: label, note: detail },
@@ -63,11 +58,11 @@ export function LoadCurveSection(props: JourneyViewProps) {
         {curve === null ? (
           <PaneNote>Computing the curve.</PaneNote>
         ) : (
-          <Chart {...props} view={view} curve={curve} likely={likely} thresholds={thresholds} />
+          <Chart {...props} view={view} curve={curveOf(curve, journey.id)} likely={likely} thresholds={thresholds} />
         )}
       </div>
       <BlockView blocks={dataTable("Load thresholds", curve === null ? [pendingKneeRow, ...rows] : rows)} />
-      {report.maxLoad === null ? <PaneNote>No component saturates at any load.</PaneNote> : null}
+      {journey.bottleneck === null ? <PaneNote>No component of this journey saturates at any load.</PaneNote> : null}
       {isRaisedByScaling(report) ? (
         <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>
       ) : null}
@@ -94,7 +89,12 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
       ...thresholds.flatMap(({ load, marker }) => (marker === undefined ? [] : [{ ...marker, x: load * peakRate }])),
     ],
   };
-  const xAxis = { label: "total traffic", format: (rate: number) => formatRate(rate), min: 0 };
+  const axisUpTo = (load = curve.at(-1)?.load ?? 0) => ({
+    label: "total traffic",
+    format: (rate: number) => formatRate(rate),
+    min: 0,
+    max: 1.02 * Math.max(load, report.load) * peakRate,
+  });
   if (view === "throughput") {
     const offered = curve.map(({ load }) => (load * journey.offeredPerSecond) / report.load);
     return (
@@ -108,21 +108,16 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
             ? [{ label: "Offered", tone: "muted" as const, dash: true, values: offered }]
             : []),
         ]}
-        xAxis={xAxis}
+        xAxis={axisUpTo()}
         yAxis={{ label: `Throughput of ${name}`, format: (rate) => formatRate(rate) }}
       />
     );
   }
   const slo = journey.targets.find(({ percentile }) => percentile === 99) ?? journey.targets[0];
   // Latency is unbounded above saturation, so end the axis just after it, unless a rate limit keeps the curve going.
-  const isCutOff = report.maxLoad !== null && (points.at(-1)?.p99 ?? null) === null;
+  const isCutOff = (points.at(-1)?.p99 ?? null) === null;
   const { p50, p99, band } = latencyCurves(curve, journey, likely);
   const [low, high] = band;
-  const [limitRange, limit] = [likely?.maxPerSecond ?? null, maxThroughputOf(report, report)];
-  const limitText = formatLikelyRange("maxPerSecond", limitRange, {
-    value: limit,
-    text: formatThroughput(report, limit ?? 0),
-  });
   return (
     <>
       <LineChart
@@ -133,8 +128,7 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
           { label: "p50", tone: "muted", values: p50 },
         ]}
         band={low && high && { label: "Likely p99", low, high }}
-        xInterval={limitRange === null || limitText === null ? undefined : limitRange}
-        xAxis={isCutOff ? { ...xAxis, max: (report.maxLoad ?? 1) * peakRate * 1.02 } : xAxis}
+        xAxis={axisUpTo(isCutOff ? saturationOf(report, journey)?.load : undefined)}
         yAxis={{ label: `Latency of ${name}`, scale: "log", format: (ms) => formatDurationMs(ms, { digits: 2 }) }}
         target={
           slo === undefined
@@ -145,14 +139,7 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
               }
         }
       />
-      <div className={styles["likelyLegend"]}>
-        {low === undefined ? likely?.note : <p data-mark="band">Likely p99 (to the top if overload chance &gt; 10%)</p>}
-        {limitText === null ? null : (
-          <p>
-            Likely max throughput{report.withScaling === undefined ? "" : " without scaling"}: {limitText}
-          </p>
-        )}
-      </div>
+      <div className={styles["likelyLegend"]}>{low === undefined ? likely?.note : <p>{bandLabel}</p>}</div>
     </>
   );
 }

@@ -1,10 +1,10 @@
-import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause } from "#src/core/metrics/text/format-verdict.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { ascending } from "#src/core/util/collections.ts";
+import type { JourneyViewProps } from "../journey-choice.tsx";
 
 /** A load at which the design's behavior changes. */
 export interface LoadThreshold {
@@ -19,9 +19,12 @@ export interface LoadThreshold {
 export const kneeText = { label: "Knee", detail: "latency starts to outgrow throughput" };
 
 /** Returns the thresholds in order of load. `knee` is the result of `findKneeLoad`. */
-export function loadThresholds(design: Design, report: AnalysisReport, knee: number | null): readonly LoadThreshold[] {
+export function loadThresholds(
+  { design, report, journey }: JourneyViewProps,
+  knee: number | null,
+): readonly LoadThreshold[] {
   const { loadLimit, retrySafeUpToLoad: safe, retryStableUpToLoad: stable } = report;
-  const [bottleneck] = report.breakingLoads;
+  const bottleneck = saturationOf(report, journey);
   const isBeforeSaturation = (load: number): boolean => bottleneck === undefined || load < bottleneck.load * 0.999;
   const thresholds: LoadThreshold[] = [];
   if (knee !== null && isBeforeSaturation(knee)) {

@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
@@ -26,6 +27,10 @@ export function PerformanceTab() {
   const report = useReport();
   const hasProblems = useSession((state) => state.analysisProblems.length > 0);
   const selectedId = useUi(selectedJourneySlice);
+  // The tab opens on the worst journey, and stays on it if an edit makes another one worse.
+  const [shownId, setShownId] = useState<string | null>(null);
+  const journey = report === null ? null : selectedOrWorstJourney(report, selectedId ?? shownId, "latency");
+  if (journey !== null && journey.id !== shownId) setShownId(journey.id);
   if (!hasTraffic(design)) {
     return (
       <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>
@@ -33,7 +38,6 @@ export function PerformanceTab() {
       </EmptyState>
     );
   }
-  const journey = report === null ? null : selectedOrWorstJourney(report, selectedId, "latency");
   if (report === null || journey === null) {
     return (
       <TabBody>

@@ -99,17 +99,6 @@ function drawBand({ plot, spec, colors, pixelRatio }: Painting): void {
   ctx.stroke();
 }
 
-/** An arrowhead shows that the interval continues beyond the axis. */
-function drawXInterval({ plot, spec: { xInterval }, colors, pixelRatio }: Painting): void {
-  if (xInterval === undefined) return;
-  const { ctx, bbox } = plot;
-  const [right, y, size] = [bbox.left + bbox.width, bbox.top + bbox.height, 4 * pixelRatio];
-  const [from = 0, to = 0] = xInterval.map((x) => Math.min(right, plot.valToPos(x, "x", true)));
-  ctx.fillStyle = colors["--muted"];
-  ctx.fillRect(from, y - size / 2, to - from, size);
-  if (to === right) ctx.fill(new Path2D(`M${right} ${y - size}l${1.5 * size} ${size}L${right} ${y + size}`));
-}
-
 /** Draws the target as a dashed horizontal line with its label. */
 function drawTarget({ plot, spec, colors, pixelRatio }: Painting): void {
   if (spec.target === undefined) return;
@@ -301,7 +290,7 @@ export function drawLineChart(
       ],
       hooks: {
         drawAxes: [decorate(drawBand)],
-        draw: [decorate(drawXInterval, drawTarget, drawMarkers, drawDirectLabels)],
+        draw: [decorate(drawTarget, drawMarkers, drawDirectLabels)],
         setCursor: [(moved) => events.onCursor(moved.cursor.idx ?? null)],
       },
     },

@@ -33,8 +33,6 @@ export interface LineChartSpec {
   readonly band?:
     | { readonly label?: string; readonly low: LineSeries["values"]; readonly high: LineSeries["values"] }
     | undefined;
-  /** An interval of x values, drawn as a bar on the x-axis. */
-  readonly xInterval?: readonly [number, number] | undefined;
   /** Vertical lines that mark x values, such as where a curve turns sharply upward. */
   readonly markers?: readonly { readonly x: number; readonly label: string; readonly tone?: LineTone }[] | undefined;
 }

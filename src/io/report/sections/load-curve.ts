@@ -1,9 +1,11 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
+import { curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
 import { isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import { formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import { saturationOf } from "#src/core/results/journey-saturation.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { type Blocks, heading, table } from "../document.ts";
@@ -12,32 +14,27 @@ import type { ReportContext } from "../report-context.ts";
 
 /** Charts latency against load. */
 export function loadCurveSection(context: ReportContext): Blocks {
-  const { design, report, curve = [] } = context;
+  const { report, curve = [] } = context;
   const peakRate = peakRateOf(report);
   const panels = chartedJourneys(context)
-    .map((journey) => buildPanel(context, curve, journey))
+    .map((journey) => buildPanel(context, curveOf(curve, journey.id), journey))
     .filter(({ p99 }) => p99.some((ms) => ms !== null));
   if (panels.length === 0 || peakRate === 0) return [];
-  const rates = curve.map(({ load }) => load * peakRate);
-  const [first] = report.breakingLoads;
-  const saturation =
-    first === undefined ? null : { rate: first.load * peakRate, label: `${nodeName(design, first.node)} is saturated` };
+  const titles = panels.map(({ title }) => title).join(", ");
+  const limits = panels.flatMap(({ saturation }) =>
+    saturation === null ? [] : `${saturation.label} at ${formatRateAtLoad(report, saturation.rate / peakRate)}.`,
+  );
   const label = report.load === 1 ? "Peak load" : `${formatMultiple(report.load)} peak load`;
   const image = drawLatencyChart(
-    { rates, current: { rate: report.load * peakRate, label }, saturation, panels },
-    `Latency by total traffic for ${panels.map(({ title }) => title).join(", ")}.${first === undefined ? "" : ` ${saturation?.label} at ${formatRateAtLoad(report, first.load)}.`}`,
+    { current: { rate: report.load * peakRate, label }, panels },
+    [`Latency by total traffic for ${titles}.`, ...unique(limits)].join(" "),
   );
   const data = table(
-    ["Total traffic", ...panels.map(({ title }) => `p99 latency of ${title}`)],
-    rates.flatMap((rate, index) =>
-      index % 3 === 1
-        ? [
-            [
-              formatRateOf(rate),
-              ...panels.map(({ p99 }) => (p99[index] == null ? "unbounded" : formatLatency(p99[index]))),
-            ],
-          ]
-        : [],
+    ["Journey", "Total traffic", "p99 latency"],
+    panels.flatMap(({ title, rates, p99 }) =>
+      p99
+        .map((ms, index) => [title, formatRateOf(rates[index]), ms === null ? "unbounded" : formatLatency(ms)])
+        .filter((_, index) => index % 3 === 1),
     ),
   );
   return [
@@ -47,13 +44,17 @@ export function loadCurveSection(context: ReportContext): Blocks {
 }
 
 function buildPanel(
-  { design, likely }: ReportContext,
+  { design, report, likely }: ReportContext,
   curve: readonly LoadCurvePoint[],
   journey: JourneyReport,
 ): LatencyPanel {
   const slo = journey.targets.find(({ percentile }) => percentile === 99) ?? journey.targets[0];
+  const peakRate = peakRateOf(report);
+  const limit = saturationOf(report, journey);
   return {
     title: journeyName(design, journey.id),
+    rates: curve.map(({ load }) => load * peakRate),
+    saturation: limit ? { rate: limit.load * peakRate, label: `${nodeName(design, limit.node)} is saturated` } : null,
     ...latencyCurves(curve, journey, likely ?? null),
     currentMs: journey.latencyMs.p99,
     slo: slo === undefined ? null : { ms: slo.ms, label: `p${slo.percentile} SLO` },
