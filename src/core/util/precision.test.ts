@@ -1,7 +1,20 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import { formatAvailability } from "./format.ts";
+import { sum } from "./collections.ts";
+import { formatAvailability, formatPercent, formatUtilization } from "./format.ts";
 import { formatLimitChange, formatMaxRate } from "./format-limit.ts";
-import { formatLatency, formatLatencyChange, roundedExcess } from "./precision.ts";
+import { roundToDigits } from "./numbers.ts";
+import {
+  costRowRounding,
+  excessDigits,
+  formatCostDelta,
+  formatCostPair,
+  formatLatency,
+  formatLatencyChange,
+  roundDown,
+  roundedExcess,
+  roundUp,
+} from "./precision.ts";
 
 test.each([
   [163, 200, "160"],
@@ -40,9 +53,67 @@ test("a small change of a limit stays visible", () => {
 
 test("the amount over budget matches the rounded total, and keeps its sign", () => {
   expect(roundedExcess(4213, 5000)).toBe(-800);
-  expect(roundedExcess(4996, 4998, 3)).toBe(-2);
+  expect(roundedExcess(4996, 4998, excessDigits(4996, 4998))).toBe(-2);
 });
 
 test("availability has two digits of its gap to 100%", () => {
   expect([0.6667, 0.98765, 0.9998765].map(formatAvailability)).toEqual(["67%", "98.8%", "99.988%"]);
+});
+
+test("floating-point error at 100% prints as 100%", () => {
+  expect([1 - 1e-15, 1 - 1e-9, 1 + 1e-9].map(formatUtilization)).toEqual(["100%", "100%", "100%"]);
+  expect(formatPercent(1 - 1e-15)).toBe("100%");
+  expect(formatPercent(1 - 1e-11)).toBe("99.999999999%");
+});
+
+test.each([
+  [44_600, 96_400, "$45,000", "$96,000", "$51,000 more"],
+  [45_120, 45_090, "$45,120", "$45,090", "$30 less"],
+  [45_120.1, 45_120.2, "$45,000", "$45,000", null],
+  [null, 436_000, "–", "$440,000", null],
+])("a cost that goes from %s to %d reads %s, %s, and %s", (from, to, before, after, difference) => {
+  expect(formatCostPair(from, to)).toMatchObject({ before, after, difference });
+});
+
+const seeded = { seed: 1, numRuns: 300 };
+const cost = fc.integer({ min: 1, max: 55_000 }).map((step) => 1.0003 * 10 ** (step / 10_000));
+/** From 0.01% to about 100% apart. */
+const costPair = fc
+  .tuple(cost, fc.integer({ min: 1, max: 400 }), fc.constantFrom(-1, 1))
+  .map(([from, step, sign]) => ({ from, to: from * (1 + sign * 10 ** (-step / 100)) }));
+const dollarsIn = (text: string | null): number => Number((text ?? "0").replace(/[^\d.]/g, ""));
+
+test("a difference is that of the displayed costs, and close to the true one", () => {
+  const property = fc.property(costPair, ({ from, to }) => {
+    const { before, after, difference } = formatCostPair(from, to);
+    const exact = Math.abs(to - from);
+    expect(dollarsIn(difference)).toBeCloseTo(Math.abs(dollarsIn(after) - dollarsIn(before)), 6);
+    expect(Math.abs(dollarsIn(difference) - exact)).toBeLessThanOrEqual(Math.max(1, 0.1 * exact));
+    expect(Math.abs(dollarsIn(formatCostDelta(to - from)) - exact)).toBeLessThanOrEqual(0.005 + 0.05 * exact);
+  });
+  fc.assert(property, seeded);
+});
+
+test("a displayed cost stays on its side of the budget", () => {
+  const property = fc.property(costPair, ({ from: budget, to: total }) => {
+    expect(roundedExcess(total, budget, excessDigits(total, budget)) > 0).toBe(total > budget);
+  });
+  fc.assert(property, seeded);
+});
+
+test("cost rows add up to the total, as far as its digits go", () => {
+  const property = fc.property(fc.array(cost, { minLength: 2 }), fc.constantFrom(2, 3), (costs, digits) => {
+    const rows = costs.map(costRowRounding(costs, digits));
+    expect(roundToDigits(sum(rows), digits)).toBe(roundToDigits(sum(costs), digits));
+  });
+  fc.assert(property, seeded);
+});
+
+test("a limit is never overstated, and a needed size is never understated", () => {
+  const property = fc.property(cost, (value) => {
+    expect(roundDown(value, 2)).toBeLessThanOrEqual(value);
+    expect(roundDown(value, 2)).toBeGreaterThan(0.9 * value);
+    expect(roundUp(value)).toBeGreaterThanOrEqual(value);
+  });
+  fc.assert(property, seeded);
 });

@@ -59,6 +59,7 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
               {subject}
             </bdi>
           )}
+          {tile.exclusion && <bdi className={styles["journey"]}>{tile.exclusion} </bdi>}
           {spread && <span className={styles["range"]} style={bandOf(spread)} />}
           <VisuallyHidden>
             {likely} {statusLabels[status]}

@@ -43,7 +43,7 @@ export function QuestionsPage(): ReactElement {
         aside={question && `${doneCount + 1} of ${doneCount + remaining.length}`}
         onBack={showOverview}
       />
-      <div className={styles["page"]}>
+      <div className={styles["page"]} data-stale={status === "pending" && !isJustAnswered}>
         <h3 ref={heading} tabIndex={-1} aria-live="polite">
           {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitle))}
         </h3>
@@ -65,8 +65,8 @@ export function QuestionsPage(): ReactElement {
           />
         )}
         {next.length > 0 && (
-          <section className={styles["next"]} aria-label="Next">
-            <h4>Next</h4>
+          <section className={styles["next"]} aria-label="Next" aria-busy={status === "pending"}>
+            <h4>Next{status === "pending" && " (updating…)"}</h4>
             {next.map(({ id, question: text }) => (
               <button key={id} type="button" onClick={() => update({ orderIds: [id, ...idsOf(remaining)] })}>
                 {isolateRtl(text)}

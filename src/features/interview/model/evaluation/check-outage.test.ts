@@ -1,8 +1,13 @@
 import { expect, test } from "vitest";
+import { required } from "#src/core/util/required.ts";
 import { startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { specOf } from "../recording/recording.ts";
 import { analyzeRequest } from "./analyze-request.ts";
+import { analyzeForEvaluation } from "./analyzed-design.ts";
+import { checkMetric } from "./check-metric.ts";
+import { checkOutage } from "./check-outage.ts";
 import { evaluateConditions } from "./conditions.ts";
 
 const started = await startCurrentRecording("payment-on-ramp");
@@ -20,4 +25,29 @@ test.each([
     holds: true,
     found: expect.stringMatching(expected),
   });
+});
+
+test.each([
+  [500, true],
+  [2000, false],
+  [2010, false],
+  [40_000, false],
+])("at %d of 2,000 req/s, the availability and outage conditions hold: %s", (rate, holds) => {
+  const design = sketchFrom(`users reads ${rate}/s -> api x4 500/s each`);
+  const [journey = ""] = design.journeys.keys();
+  const analyzed = required(analyzeForEvaluation(design, [journey]), "analysis");
+  const results = [
+    checkMetric({ type: "figure", figure: "availability", journey, atLeast: 0.99 }, analyzed),
+    checkMetric({ type: "figure", figure: "answered", journey, atLeast: 0.99 }, analyzed),
+    checkOutage({ type: "loss", extent: "one", parts: ["any"], journey, atWorst: "degraded" }, analyzed),
+  ];
+  expect(results.map((result) => result.holds)).toEqual([holds, holds, holds]);
+});
+
+test("a journey doesn't survive an outage that overloads the remaining instances", () => {
+  const design = sketchFrom("users reads 1600/s -> api x4 500/s each");
+  const [journey = ""] = design.journeys.keys();
+  const analyzed = required(analyzeForEvaluation(design, [journey]), "analysis");
+  const result = checkOutage({ type: "loss", extent: "one", parts: ["any"], journey, atWorst: "degraded" }, analyzed);
+  expect(result).toMatchObject({ holds: false, found: expect.stringMatching(/^If one instance of api fails/) });
 });
