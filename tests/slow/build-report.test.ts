@@ -76,7 +76,7 @@ describe("the report's scaling plan", () => {
     const context = reportContextOf(sketch([...lines, "rare users 50/s -> slow service 400ms"].join("\n")), { date });
     const text = reportMarkdown(context);
     expect(sectionOf(context)).toMatch(/Scales \d+ components, including /);
-    expect(text).toMatch(/Total traffic \| p99 latency of rare users/i);
+    expect(text).toMatch(/Total traffic \| p99 latency \|.*\| rare users/is);
     expect(text).toMatch(/Measure next:.* Set this input/);
   });
 

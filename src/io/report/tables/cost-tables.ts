@@ -11,7 +11,7 @@ import {
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
-import { capitalize, formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { familyName } from "#src/core/util/group-similar-rows.ts";
 import { costRowRounding, formatExactMoney } from "#src/core/util/precision.ts";
 import { type Blocks, caption } from "../document.ts";
@@ -75,7 +75,8 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
 }
 
 export function journeyCostTable({ design, report }: Context): Blocks {
-  const costColumns = costColumnsOf(report.cost, report.journeys);
+  const { idleMonthlyCost = 0 } = report.cost;
+  const costColumns = costColumnsOf(report.cost, [...report.journeys, { monthlyCost: idleMonthlyCost }]);
   const rows = report.journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
     const { cell } = metricCells(journeyCostMetrics, journey, { of: "journey-cost", id: journey.id });
     return {
@@ -84,8 +85,13 @@ export function journeyCostTable({ design, report }: Context): Blocks {
       ...costColumns(journey.monthlyCost ?? 0, cell("monthlyCost").metric),
     };
   });
+  const idleRow = {
+    Journey: "Components with no traffic",
+    "Per 1M requests": NO_VALUE,
+    ...costColumns(idleMonthlyCost),
+  };
   return [
-    ...dataTable("Journeys by monthly cost, highest first", rows),
+    ...dataTable("Journeys by monthly cost, highest first", idleMonthlyCost > 0 ? [...rows, idleRow] : rows),
     ...caption("Each component's cost is divided among the journeys that call it."),
   ];
 }
