@@ -1,6 +1,7 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { computeSaturationLoads, findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
@@ -24,6 +25,7 @@ import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.t
 import { type Stepper, stepper } from "#src/core/util/stepper.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
+import { demandAt } from "./demand.ts";
 import { findLoadLimitWarnings } from "./load-limit-warnings.ts";
 import { searchLoads } from "./load-searches.ts";
 import { withoutPeaks } from "./peak-rates.ts";
@@ -184,8 +186,9 @@ function meanAnalysis(design: Design, catalog: Catalog, state?: ScenarioState): 
   return valueOrNull(prepared);
 }
 
-function solveAt({ prepared, compiled, loadIndependent, unmodeled }: PreparedAnalysis, load: number): SolvedDesign {
-  return { compiled, loadIndependent, unmodeled, solution: solveWithinBudget(prepared, load).solution };
+export function solvedDesign(analysis: PreparedAnalysis, solution: Solution): SolvedDesign {
+  const { compiled, loadIndependent, unmodeled } = analysis;
+  return { compiled, loadIndependent, unmodeled, solution, demand: demandAt(analysis, solution.load) };
 }
 
 const lastSolved = new WeakMap<PreparedAnalysis, BoundedSolution>();
@@ -202,7 +205,7 @@ export function solutionAt(analysis: PreparedAnalysis, load: number): BoundedSol
 
 /** Returns the utilization of each node. This is much faster than the full report. */
 export function loadsAt(analysis: PreparedAnalysis, load: number): LoadsReport {
-  return loadReports(analysis.compiled, solutionAt(analysis, load).solution, () => analysis.loadIndependent.waitsFor);
+  return loadReports(solvedDesign(analysis, solutionAt(analysis, load).solution));
 }
 
 export interface ReportOptions {
@@ -235,17 +238,11 @@ export function* reportInSteps(
   load: number,
   options: ReportOptions = {},
 ): Generator<undefined, SolverReport, undefined> {
-  const { metrics, omitted, solved, solvedAtMean, growth, costs, combinedOutages } = yield* metricsInSteps(
-    analysis,
-    load,
-    options,
-  );
+  const { metrics, omitted, solved, growth, costs, combinedOutages } = yield* metricsInSteps(analysis, load, options);
   const { journeys, nodes, edges, warnings, cost, ...limits } = metrics;
   yield;
-  const atMean =
-    solvedAtMean === solved
-      ? combinedOutages()
-      : solvedAtMean.loadIndependent.outages.details().combined(options.isBrief === true);
+  const meanOutages = analysis.atMean()?.loadIndependent.outages;
+  const atMean = meanOutages?.details().combined(options.isBrief === true) ?? combinedOutages();
   const improvements = atMean.improvements.map((each) => ({
     ...each,
     monthlyCost: costs.ofImprovement(each),
@@ -278,12 +275,11 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   yield;
   const { solution, detail } = withJourneyMeans(prepared, bounded);
   const budget = new ReportBudget(prepared, detail);
-  const solved: SolvedDesign = { compiled, loadIndependent, unmodeled, solution };
+  const solved = solvedDesign(analysis, solution);
   yield;
   // Monthly and yearly totals use mean traffic. Capacity uses peak traffic.
-  const meanRateAnalysis = analysis.atMean();
-  const solvedAtMean = meanRateAnalysis === null ? solved : solveAt(meanRateAnalysis, load);
-  const costs = costsAt(solvedAtMean.compiled, solvedAtMean.solution, breaksFirst);
+  const atMean = analysis.atMean() ?? analysis;
+  const costs = costsAt(atMean.compiled, demandAt(atMean, load), breaksFirst);
   yield;
   const combinedOutages = once(() => loadIndependent.outages.details().combined(options.isBrief === true));
   const outages = isHeadline ? [] : combinedOutages().nodes;
@@ -325,7 +321,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     warnings: [...unmodeled.warnings, ...analysis.loadLimitWarnings(), ...solution.warnings],
     cost: costs.report,
   };
-  return { metrics, omitted: budget.omitted, solved, solvedAtMean, growth: costs.growth, costs, combinedOutages };
+  return { metrics, omitted: budget.omitted, solved, growth: costs.growth, costs, combinedOutages };
 }
 
 function* mapInSteps<Item, Output>(

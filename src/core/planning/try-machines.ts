@@ -1,8 +1,6 @@
 import { machineCount } from "#src/core/appearance/node-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { rateLimitAt } from "#src/core/compile/results/rate-limit-report.ts";
 import { resourceReporter } from "#src/core/compile/results/resource-reports.ts";
-import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import type { MachineChoice } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
@@ -48,22 +46,17 @@ export function tryMachines(
 }
 
 /** Avoids the variant's report, whose latency distributions take most of the time. */
-function outcomeOf({ design, compiled, solution, loads, cost }: Variant, id: string): MachineOutcome | null {
+function outcomeOf({ design, compiled, demand, loads, cost }: Variant, id: string): MachineOutcome | null {
   const row = maxBy(
     loads().filter((each) => ownerId(each.id) === id),
     ({ demandUtilization }) => demandUtilization,
   );
   const [owner, busiest] = [compiled.resolved.nodeById.get(id), compiled.resolved.nodeById.get(row?.id ?? "")];
-  const station = busiest && stationResultOf(compiled, solution(), busiest.index);
-  if (!row || !owner || !busiest || !station) return null;
-  const rateLimit = rateLimitAt(compiled, solution(), busiest.index)?.report ?? null;
+  if (!row || !owner || !busiest) return null;
   const costs = cost().lines.flatMap((line) =>
     line.of === "node" && ownerId(line.id) === id ? (line.monthlyCost ?? []) : [],
   );
-  const { resources, limitingResource } = resourceReporter(compiled, solution())(busiest, station, {
-    ...row,
-    rateLimit,
-  });
+  const { resources, limitingResource } = resourceReporter(compiled, demand())(busiest, row);
   return {
     monthlyCost: costs.length === 0 ? null : sum(costs),
     utilization: row.demandUtilization,

@@ -268,7 +268,7 @@ export interface RateLimitReport {
   readonly ratePerSecond: number;
   readonly askedPerSecond: number;
   readonly rejectedPerSecond: number;
-  /** Incoming request rate divided by the allowed rate. */
+  /** Demand divided by the allowed rate. */
   readonly utilization: number;
   /** Time that a leaky bucket rate limiter delays requests. Other algorithms add no delay. */
   readonly waitMs: MeanAndP99;
@@ -279,8 +279,12 @@ export interface RateLimitReport {
 
 /** Metrics for an edge's connection pool or network link, across all caller instances. */
 export interface EdgeResourceReport {
+  readonly state: NodeDemand["state"];
+  /** Demand divided by capacity. */
+  readonly demandUtilization: number;
+  /** The fraction that's busy or blocked with today's capacity. At most 1. */
   readonly utilization: number;
-  /** Maximum call rate, given how long each call currently occupies the resource. */
+  /** Maximum call rate if the target responds normally. */
   readonly capacityPerSecond: number | null;
   readonly waitMs: MeanAndP99;
   readonly queueLength: number | null;

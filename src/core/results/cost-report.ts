@@ -21,6 +21,8 @@ export interface CostReport {
   readonly doubledMonthlyTotal: number | null;
   /** The part of the increase that only brings today's load within the target. 0 without an overload. */
   readonly catchUpMonthlyCost: number;
+  /** The part that no journey uses, such as a standby region. With the journeys' costs, it adds up to the total. */
+  readonly idleMonthlyCost?: number;
   readonly lines: readonly CostLine[];
   /** One for each component whose billing mode, such as Spot, isn't modeled. */
   readonly warnings?: readonly string[];

@@ -5,13 +5,13 @@ import type { ComponentState } from "./component-state.ts";
 /** The load on a component, as every view shows it. */
 export interface NodeDemand {
   readonly state: ComponentState;
-  /** Arrival rate plus the requests that an overloaded caller holds back. Excludes what an upstream rate limit rejects. */
+  /** The request rate if nothing ran short. Excludes what the user's own rate limits reject upstream. */
   readonly demandPerSecond: number;
-  /** The reads in that demand. Set for replicas whose traffic is held back. */
+  /** The reads in that demand. Set only for a database's replicas. */
   readonly readDemandPerSecond?: number;
-  /** Demand divided by capacity, at the busiest instance. At most 1 if `blockedBy` is set. */
+  /** Demand divided by capacity, at the busiest instance. */
   readonly demandUtilization: number;
-  /** ID of the overloaded component that this one's threads or connections wait for. */
+  /** Set if it's blocked: the ID of the overloaded or down component that it waits for. */
   readonly blockedBy?: string;
 }
 
@@ -65,20 +65,21 @@ export function readDemandOf({ readsPerSecond = 0, readDemandPerSecond = readsPe
  */
 export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): readonly Row[] {
   const replicaSets = new Map(
-    rows.flatMap((row) => (row.readsPerSecond === undefined ? [] : [[row.id, row] as const])),
+    rows.flatMap((row) => (row.readDemandPerSecond === undefined ? [] : [[row.id, row] as const])),
   );
   if (replicaSets.size === 0) return rows;
   return rows.map((row) => {
     const replicas = replicaSets.get(replicaSetId(row.id));
     if (replicas === undefined) return row;
     const busier = replicas.demandUtilization > row.demandUtilization ? replicas : row;
-    const arrivalsPerSecond = row.arrivalsPerSecond + (replicas.readsPerSecond ?? 0);
+    const worse = [row, replicas].find(isOverloaded) ?? [row, replicas].find(isOverloadedOrBlocked) ?? busier;
     const demandPerSecond = row.demandPerSecond + readDemandOf(replicas);
     return {
       ...busier,
       ...("availability" in row && { availability: row.availability }),
       id: row.id,
-      arrivalsPerSecond,
+      state: worse.state,
+      ...(worse.blockedBy !== undefined && { blockedBy: worse.blockedBy }),
       demandPerSecond,
       capacityPerSecond:
         busier.demandUtilization > 0 ? demandPerSecond / busier.demandUtilization : row.capacityPerSecond,

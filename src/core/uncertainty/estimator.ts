@@ -2,9 +2,11 @@ import { limitsDelivery } from "#src/core/compile/link/rate-limits.ts";
 import { spreads } from "#src/core/component-api/default-ranges.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
-import { isHeldBack } from "#src/core/results/loads-report.ts";
+import { isOverloadedOrBlocked, type NodeLoad } from "#src/core/results/loads-report.ts";
 import { getOrCreate, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { bisect, clamp } from "#src/core/util/numbers.ts";
@@ -39,8 +41,13 @@ const maxClosedUtilization = 0.95;
 
 /** It's also true if a queue limit or a timeout keeps the journey's latency finite. */
 export function isJourneyOverloaded(state: SolvedState, journey: JourneyReport): boolean {
-  const isFull = (id: string): boolean => (itemById(state.report.nodes, id)?.unclippedUtilization ?? 0) >= 1;
-  return journey.saturated || (journey.closed === null && queueingNodes(state, journey).some(isFull));
+  const queues = queueingNodes(state, journey).flatMap((id) => itemById(state.report.nodes, id) ?? []);
+  return isBacklogged(journey.outcome) || queues.some(hasFullQueue);
+}
+
+/** A quota rejects requests at once, so exceeding it leaves latency as it is. */
+export function hasFullQueue(node: NodeLoad): boolean {
+  return isOverloadedOrBlocked(node) && node.limitBasis === undefined;
 }
 
 /** Returns the IDs of the nodes where a journey's requests can queue. */
@@ -120,9 +127,9 @@ export class Estimator {
       const utilization = this.#highestUtilization(queues);
       const links = queues.some((each) => each.growth) ? queues.filter((each) => !each.growth) : [];
       const [demanded, actual] = [utilization(0) * state.report.load, itemById(state.report.nodes, id)];
-      // An upstream limit holds back traffic, and a blocked server is less busy until its callees queue.
-      const isBelowDemand = actual && journey.closed === null && !isOverloaded && (isBlocking || isHeldBack(actual));
-      const admitted = isBelowDemand ? Math.min(1, actual.unclippedUtilization / demanded || 1) : 1;
+      // A blocked server is less busy until its callees queue.
+      const isBelowDemand = actual && journey.closed === null && !isOverloaded && isBlocking;
+      const admitted = isBelowDemand ? Math.min(1, actual.demandUtilization / demanded || 1) : 1;
       const delayMs = clamp(serving.latencyMs - serviceTimeMs(serving), 0, serviceMs / visits);
       const callers = (incoming[index ?? -1] ?? []).filter(({ source }) => visited.has(source.node.id));
       const isPooled = station?.dispatch !== "random" && station?.dispatch !== "hash";
@@ -186,7 +193,7 @@ export class Estimator {
           const grown = isResized ? hop.growth(sample, load) : growth;
           const offered = load * Math.max(utilization / grown, fixed);
           const busy = journey.closed === null ? offered : Math.min(maxClosedUtilization, offered);
-          if (busy >= 1) return Number.POSITIVE_INFINITY;
+          if (saturates(busy)) return Number.POSITIVE_INFINITY;
           highest = Math.max(highest, offered);
           const servers = hop.isPooled ? hop.servers * Math.sqrt(grown) : hop.servers;
           // The chance of waiting is from H. Sakasegawa, Annals of the Institute of Statistical Mathematics 29, 1977.
@@ -203,7 +210,7 @@ export class Estimator {
   }
 
   /** Returns the fraction of a journey's requests that fail. Only the outages among the causes are estimated. */
-  failures(term: string, { cutSets, availability, answeredRatio }: JourneyReport): Sampled {
+  failures(term: string, { cutSets, availability }: JourneyReport, successRatio: number): Sampled {
     const causes = cutSets.map(({ nodes, copies = [], shareOfDowntime: share }) => ({
       share,
       scales: nodes.map((node): Sampled => {
@@ -216,7 +223,7 @@ export class Estimator {
     const [total, measured] = [sumBy(causes, ({ share }) => share), this.#measured(term)];
     return (sample) => {
       const scaled = sumBy(causes, ({ share, scales }) => scales.reduce((all, scale) => all * scale(sample), share));
-      return measured(sample) * (availability - answeredRatio + (1 - availability) * (total > 0 ? scaled / total : 1));
+      return measured(sample) * (availability - successRatio + (1 - availability) * (total > 0 ? scaled / total : 1));
     };
   }
 

@@ -1,11 +1,18 @@
 import { curveLoads } from "#src/core/compile/analyze.ts";
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { JourneyRanges, LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { clamp, finiteOrNull } from "#src/core/util/numbers.ts";
 import { Estimator, type EstimatorModel, isJourneyOverloaded } from "./estimator.ts";
-import { failureMeasure, latencyMeasure, latencyOf, type Measure, resultOf } from "./measures.ts";
+import {
+  failureMeasure,
+  latencyMeasure,
+  latencyOf,
+  type Measure,
+  resultOf,
+  type SuccessMetric,
+  successOf,
+} from "./measures.ts";
 import { inputsAffecting } from "./rank-inputs.ts";
 import { one, type Samples } from "./samples.ts";
 import { sampleQuantile } from "./sampling.ts";
@@ -26,7 +33,7 @@ export function journeyRanges(
 ): JourneyRanges {
   const { state } = model;
   const latency = latencyMeasure(state, journey);
-  const isOverloaded = isStalled(journey) || isJourneyOverloaded(state, journey);
+  const isOverloaded = successOf(journey, "answeredRatio") === 0 || isJourneyOverloaded(state, journey);
   const inputs = inputsAffecting(model, latency, ({ setting }) =>
     isOverloaded ? -1 : setting === "variability" ? 0.05 : 0,
   );
@@ -36,21 +43,18 @@ export function journeyRanges(
     const { range } = percentile === 99 ? p99 : solveRange(model, samples, measure, inputs);
     return { percentile, actualMs: around(range, measure, latencyOf(shown, percentile)) };
   });
-  const successRange = (
-    metric: "availability" | "answeredRatio",
-    solved: SolvedRange["solved"],
-  ): LikelyRange | null => {
-    if (isOverloaded) return null;
+  const successRange = (metric: SuccessMetric, solved: SolvedRange["solved"]): LikelyRange | null => {
+    const central = successOf(shown, metric);
     const range = failureRange(model, samples, journey, failureMeasure(journey, metric), solved);
-    const complement = (failing: number): number => clamp(1 - failing + shown[metric] - journey[metric], 0, 1);
-    return including(range && [complement(range[1]), complement(range[0])], shown[metric]);
+    const complement = (failing: number): number => clamp(1 - failing + central - successOf(journey, metric), 0, 1);
+    return including(range && [complement(range[1]), complement(range[0])], central);
   };
   return {
     id: journey.id,
     p99Ms: around(p99.range, latency, latencyOf(shown, 99)),
     overloadChance: p99.unbounded,
     availability: isForText ? null : successRange("availability", [[], []]),
-    answeredRatio: successRange("answeredRatio", p99.solved),
+    answeredRatio: isOverloaded ? null : successRange("answeredRatio", p99.solved),
     targets,
     ...(withBand && { band: p99.range === null ? [] : bandOf(model, samples, journey, p99) }),
   };

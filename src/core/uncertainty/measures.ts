@@ -1,15 +1,15 @@
 import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
 import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { sum } from "#src/core/util/collections.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
-import { type Estimator, queueingNodes } from "./estimator.ts";
+import { type Estimator, hasFullQueue, queueingNodes } from "./estimator.ts";
 import type { Sampled } from "./samples.ts";
 
 /** A positive metric, which can be estimated or solved. A value that isn't finite means that a sample has none. */
@@ -55,7 +55,8 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
   const { report } = state;
   // A new overload counts as one even if a queue limit or a timeout keeps the latency finite.
   const hops = journey.closed === null ? queueingNodes(state, journey) : [];
-  const healthy = new Set(hops.filter((id) => (itemById(report.nodes, id)?.offeredUtilization ?? 1) < 1));
+  const healthy = new Set(hops);
+  for (const { id } of report.nodes.filter(hasFullQueue)) healthy.delete(id);
   return {
     term: `latency ${journey.id}`,
     central: latencyOf(journey, percentile),
@@ -65,14 +66,8 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
     },
     solve(variant) {
       const { distribution } = resultOf(variant, journey.id);
-      const { model } = variant.compiled;
-      const isOverloaded = variant
-        .solution()
-        .stations.some(
-          ({ offeredUtilization }, index) =>
-            offeredUtilization >= 1 && healthy.has(model.nodeIds[model.stations[index]?.node ?? -1] ?? ""),
-        );
-      return distribution && !isOverloaded ? quantile(distribution, percentile / 100) : Number.POSITIVE_INFINITY;
+      const isOverloaded = () => variant.loads().some((node) => healthy.has(node.id) && hasFullQueue(node));
+      return distribution && !isOverloaded() ? quantile(distribution, percentile / 100) : Number.POSITIVE_INFINITY;
     },
   };
 }
@@ -81,13 +76,20 @@ export function availabilityOf({ analysis, compiled }: Variant, id: string): num
   return required(analysis.loadIndependent.journeyAvailability[compiled.model.journeyIds.indexOf(id)], "availability");
 }
 
+export type SuccessMetric = "availability" | "answeredRatio";
+
+export function successOf({ availability, outcome }: JourneyReport, metric: SuccessMetric): number {
+  if (metric === "availability") return availability;
+  return outcome === null ? 0 : availability * sharesOf(outcome).ok;
+}
+
 /** Measures 1 − `availability`, which counts only outages, or 1 − `answeredRatio`, which counts all failed requests. */
-export function failureMeasure(journey: JourneyReport, metric: "availability" | "answeredRatio"): Measure {
+export function failureMeasure(journey: JourneyReport, metric: SuccessMetric): Measure {
   const term = `${metric} ${journey.id}`;
   return {
     term,
-    central: 1 - journey[metric],
-    estimate: (estimator) => estimator.failures(term, { ...journey, answeredRatio: journey[metric] }),
+    central: 1 - successOf(journey, metric),
+    estimate: (estimator) => estimator.failures(term, journey, successOf(journey, metric)),
     solve(variant) {
       const availability = availabilityOf(variant, journey.id);
       if (metric === "availability") return 1 - availability;

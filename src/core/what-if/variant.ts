@@ -1,5 +1,6 @@
-import { type PreparedAnalysis, type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, type ReportOptions, reportAt, solvedDesign } from "#src/core/compile/analyze.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { demandAt } from "#src/core/compile/demand.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
 import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
@@ -14,6 +15,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf, budgetOf } from "#src/core/design/slo-targets.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import { TailSampler } from "#src/core/engine/latency/tail-sampler.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
@@ -59,6 +61,7 @@ export interface Variant {
   readonly prepared: PreparedModel;
   /** The same design at another load, without compiling it again. */
   at(load: number): Variant;
+  demand(): Demand;
   /** It has no paths or latency breakdowns. */
   solution(): Solution;
   /** By node index. */
@@ -168,13 +171,13 @@ function createVariant(design: Design, analysis: PreparedAnalysis, load: number)
     compiled,
     prepared,
     at: (other) => (other === load ? variant : createVariant(design, analysis, other)),
+    demand: once(() => demandAt(analysis, load)),
     solution,
-    loads: once(() => loadReports(compiled, solution()).parts),
+    loads: once(() => loadReports(solvedDesign(analysis, solution())).parts),
     cost: once(() => {
       // Monthly totals use mean traffic.
-      const mean = analysis.atMean();
-      if (mean === null) return costOf(compiled, solution());
-      return costOf(mean.compiled, solveModel({ ...mean.prepared, usesMoments: true }, load, { details: false }));
+      const mean = analysis.atMean() ?? analysis;
+      return costsAt(mean.compiled, demandAt(mean, load), []).report;
     }),
     passes: once(
       () => stageBudget(prepared).run(() => clearVerdict(variant)) ?? passesAsRead(variant.report().verdict),
@@ -182,10 +185,6 @@ function createVariant(design: Design, analysis: PreparedAnalysis, load: number)
     report: once(() => reportAt(analysis, load, reportOptions)),
   };
   return variant;
-}
-
-function costOf(compiled: CompiledDesign, solution: Solution): CostReport {
-  return costsAt(compiled, solution, []).report;
 }
 
 /** Returns whether the variant passes, or null if only its report can tell. It stops at the first failure. */

@@ -45,10 +45,8 @@ export function impactOf(state: SolvedState, before: Outlook, after: Outlook): n
   );
 }
 
-export function ratesOf({ compiled, solution }: Variant): Rates {
-  return new Map(
-    compiled.resolved.edges.map(({ edge, index }) => [edge.id, edgeCallRate(compiled, solution(), index)]),
-  );
+export function ratesOf({ compiled, demand }: Variant): Rates {
+  return new Map(compiled.resolved.edges.map(({ edge, index }) => [edge.id, edgeCallRate(compiled, demand(), index)]));
 }
 
 /** Auto-sized components follow their traffic, so they don't set the limit. */

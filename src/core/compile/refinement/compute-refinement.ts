@@ -1,6 +1,7 @@
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { type PreparedAnalysis, solutionAt } from "../analyze.ts";
@@ -48,7 +49,7 @@ export function* computeRefinement(
   const { model } = planned.compiled;
   const { nodeIds } = analysis.compiled.model;
   const gapAt = (id: string): ModelGap | undefined => gaps.find(({ node }) => nodeIds[node] === id);
-  const affected = report.journeys.flatMap((journey, at) => {
+  const affected = withSolverFields(report).journeys.flatMap((journey, at) => {
     const index = model.journeyIds.indexOf(journey.id);
     const gap = gaps.find(({ node }) => analysis.loadIndependent.nodesOfJourney[at]?.includes(node));
     return index < 0 || journey.offeredPerSecond === 0 ? [] : [{ journey, at, index, gap }];
@@ -95,12 +96,13 @@ function refineElements(
   isTailOnly: boolean,
 ): Pick<Refinement, "nodes" | "edges"> {
   const seconds = sumBy(pooled.records, ({ measuredMs }) => measuredMs / 1000);
+  const hasFixedUsers = compiled.model.journeys.every(({ closed }) => closed !== null);
   const blocking = new Set<number>();
   for (const { node, edge, program } of compiled.model.routines)
     forEachStep(program, ({ op }) => op === "hold" && edge === null && blocking.add(node));
   const nodes = new Map<string, Partial<NodeReport>>();
   for (const [index, simulated] of simulatedNodes(compiled, pooled, plan.behavior).entries()) {
-    const node = itemById(report.nodes, simulated.id);
+    const node = itemById(withSolverFields(report).nodes, simulated.id);
     // A node without arrivals is a source, or belongs to journeys that weren't simulated.
     if (node === undefined || simulated.arrivalsPerSecond === 0) continue;
     const calls = pooled.perSecond((record) => pooled.node(index)(record).arrivals).value;
@@ -109,6 +111,7 @@ function refineElements(
     const refined = refineNode(node, {
       simulated,
       fansOut,
+      hasFixedUsers,
       blocks: blocking.has(index),
       seconds,
       hasGap: gap !== undefined,
@@ -121,7 +124,8 @@ function refineElements(
   for (const [index, simulated] of simulatedEdges(compiled, pooled).entries()) {
     const edge = itemById(report.edges, simulated.id);
     const { pool = null, link = null } = compiled.stationsOfEdge.get(index) ?? {};
-    const refined = edge === undefined ? null : refineEdge(edge, { simulated, pooled, pool, link, reason });
+    const refined =
+      edge === undefined ? null : refineEdge(edge, { simulated, pooled, pool, link, reason, hasFixedUsers });
     if (refined !== null) edges.set(simulated.id, refined);
   }
   return { nodes, edges };

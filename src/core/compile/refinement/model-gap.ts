@@ -1,3 +1,4 @@
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -44,7 +45,7 @@ export function markEstimates(
     const gap = gaps.find(({ node }) => loadIndependent.nodesOfJourney[index]?.includes(node));
     if (gap === undefined || journey.exactness.kind === "simulated" || journey.offeredPerSecond === 0) return journey;
     // An overload is in doubt only if the formulas leave a behavior out.
-    if (journey.saturated && gap.error < 1) return journey;
+    if (isBacklogged(journey.outcome) && gap.error < 1) return journey;
     const { reason } = gap;
     return {
       ...journey,

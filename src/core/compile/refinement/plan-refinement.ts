@@ -1,5 +1,6 @@
 import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { ArrivalPattern, SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
@@ -56,8 +57,10 @@ export function planRefinement(
   const { model } = compiled;
   const nodes = model.nodeIds.map((id) => itemById(report.nodes, id));
   // At exactly 100% utilization, the growth rate is 0, but the queue has no steady state either.
-  const isUnbounded = nodes.some((node) => node !== undefined && (node.saturated || node.backlogGrowthPerSecond > 0));
-  if (isUnbounded || journeys.some(({ saturated }) => saturated)) return null;
+  const isUnbounded = nodes.some(
+    (node) => node !== undefined && (node.saturatedBy !== null || node.backlogGrowthPerSecond > 0),
+  );
+  if (isUnbounded || journeys.some(({ outcome }) => isBacklogged(outcome))) return null;
   const behavior = simulationBehavior(compiled, [], false);
   const hasPeak = [...design.journeys.values()].map((journey) => peakToMeanRatio(journey) > 1);
   const steadyJourneys = behavior.journeys.map((journey, index) =>

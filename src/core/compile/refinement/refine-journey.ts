@@ -1,8 +1,10 @@
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
+import { outcomeOf } from "#src/core/engine/model/journey-outcome.ts";
 import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";
 import type { Measured, PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 import type { JourneyReport, Percentiles } from "#src/core/results/analysis-report.ts";
+import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   chooseValue,
@@ -31,7 +33,8 @@ export interface JourneySample {
 }
 
 export type RefinedJourney = Pick<
-  JourneyReport,
+  SolverJourney,
+  | "outcome"
   | "offeredPerSecond"
   | "completedPerSecond"
   | "errorRate"
@@ -50,7 +53,7 @@ export function keyLatencies(pooled: PooledRecords, index: number): readonly [me
 }
 
 /** Returns a journey's simulated metrics, or null if they aren't better than the analytic ones. */
-export function refineJourney(journey: JourneyReport, sample: JourneySample): RefinedJourney | null {
+export function refineJourney(journey: SolverJourney, sample: JourneySample): RefinedJourney | null {
   const { pooled, index } = sample;
   const analytic = journey.latencyMs;
   const [mean, p99] = keyLatencies(pooled, index);
@@ -95,6 +98,7 @@ export function refineJourney(journey: JourneyReport, sample: JourneySample): Re
       : Math.min(1, (1 - errorRate) / (1 - sample.intentionalFraction));
   return {
     offeredPerSecond,
+    outcome: outcomeOf(offeredPerSecond, { ok: 1 - errorRate, slow: 0, filtered: sample.intentionalFraction }),
     completedPerSecond: offeredPerSecond * (1 - errorRate),
     errorRate,
     answeredRatio: errorRate === journey.errorRate ? journey.answeredRatio : journey.availability * successFraction,

@@ -4,6 +4,7 @@ import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.t
 import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { correctionLine } from "#src/core/results/latency-correction.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { searchLoads } from "../load-searches.ts";
 import { loadLimitOf } from "../results/load-limit.ts";
@@ -36,7 +37,7 @@ function* refineCurrentLimits(
 ): Generator<undefined, RefinedLimits, undefined> {
   const limits = yield* refineLatencyLimit(analysis, report, refined);
   const { ejectedNode = -1 } = analysis.retryStability() ?? {};
-  const isCascading = report.journeys.some(
+  const isCascading = withSolverFields(report).journeys.some(
     ({ id, errorRate }, index) =>
       analysis.loadIndependent.nodesOfJourney[index]?.includes(ejectedNode) &&
       (refined.get(id)?.errorRate ?? 0) - (errorRate ?? 1) >= MAX_EJECTION_LOSS,

@@ -1,8 +1,10 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import type { EdgeReport, EdgeResourceReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-report.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import type { SimulatedEdge, SimulatedNode } from "#src/core/results/simulation-report.ts";
+import type { SolverNode } from "#src/core/results/solver-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import {
@@ -25,6 +27,8 @@ export interface NodeSample {
   readonly fansOut: boolean;
   /** True if the node's servers block on downstream calls. */
   readonly blocks: boolean;
+  /** The rate of a fixed number of users is their demand. No other demand depends on what a simulation measures. */
+  readonly hasFixedUsers: boolean;
   /** The simulated time of all runs together. */
   readonly seconds: number;
   readonly hasGap: boolean;
@@ -33,7 +37,7 @@ export interface NodeSample {
 }
 
 /** Returns the metrics that the simulation improves, or null if it improves none. */
-export function refineNode(node: NodeReport, sample: NodeSample): Partial<NodeReport> | null {
+export function refineNode(node: SolverNode, sample: NodeSample): Partial<SolverNode> | null {
   const traffic = refineTraffic(node, sample);
   const delays = refineDelays(node, sample);
   if (traffic === null) return delays;
@@ -43,9 +47,9 @@ export function refineNode(node: NodeReport, sample: NodeSample): Partial<NodeRe
 }
 
 function refineTraffic(
-  node: NodeReport,
-  { simulated, seconds, blocks, hasGap }: NodeSample,
-): Partial<NodeReport> | null {
+  node: SolverNode,
+  { simulated, seconds, blocks, hasGap, hasFixedUsers }: NodeSample,
+): Partial<SolverNode> | null {
   const choose = (key: "arrivalsPerSecond" | "completedPerSecond" | "rejectedPerSecond" | "utilization"): number => {
     const requests = seconds * maxOf([node, simulated], (of) => of[key === "utilization" ? "arrivalsPerSecond" : key]);
     const measured = { value: simulated[key], halfWidth95: simulated.intervals[key] };
@@ -73,9 +77,7 @@ function refineTraffic(
   // A stable queue that rejects nothing can exceed its capacity only by sampling error.
   const maxFactor = rejectedPerSecond > 0 ? Number.POSITIVE_INFINITY : Math.max(1, 1 / node.offeredUtilization);
   const loadFactor = Math.min(maxFactor, arrivalFactor * serviceFactor);
-  const unclippedUtilization = node.unclippedUtilization * loadFactor;
-  const { rateLimit, instances, instancesNeeded } = node;
-  const isSizedByLoad = instances !== null && instancesNeeded === countAtTarget(node.unclippedUtilization * instances);
+  const { rateLimit } = node;
   return {
     arrivalsPerSecond,
     completedPerSecond,
@@ -86,31 +88,37 @@ function refineTraffic(
     ),
     utilization,
     offeredUtilization: node.offeredUtilization * loadFactor,
-    unclippedUtilization,
-    demandPerSecond: node.demandPerSecond * arrivalFactor,
-    demandUtilization: node.demandUtilization * (node.blockedBy === undefined ? loadFactor : 1),
-    capacityPerSecond: node.capacityPerSecond && (node.capacityPerSecond * arrivalFactor) / loadFactor,
-    headroom: node.headroom && node.headroom / loadFactor,
-    ...(isSizedByLoad && {
-      instancesNeeded: countAtTarget(unclippedUtilization * instances),
-    }),
+    unclippedUtilization: node.unclippedUtilization * loadFactor,
+    ...(hasFixedUsers && scaleDemand(node, arrivalFactor, loadFactor)),
     ...(rateLimit !== null &&
       simulated.rateLimit !== null &&
       haveRatesChanged && {
         rateLimit: {
           ...rateLimit,
-          askedPerSecond: simulated.rateLimit.askedPerSecond,
           rejectedPerSecond: simulated.rateLimit.askedPerSecond - simulated.rateLimit.passedPerSecond,
-          utilization: simulated.rateLimit.askedPerSecond / rateLimit.ratePerSecond,
         },
       }),
   };
 }
 
+function scaleDemand(node: SolverNode, rateFactor: number, loadFactor: number): Partial<SolverNode> {
+  const { state, instances, instancesNeeded } = node;
+  const utilization = node.demandUtilization * loadFactor;
+  const isSizedByLoad = instances !== null && instancesNeeded === countAtTarget(node.demandUtilization * instances);
+  return {
+    state: state === "ok" || state === "busy" ? componentState({ utilization, isSelfLimiting: true }) : state,
+    demandPerSecond: node.demandPerSecond * rateFactor,
+    demandUtilization: utilization,
+    capacityPerSecond: node.capacityPerSecond && (node.capacityPerSecond * rateFactor) / loadFactor,
+    headroom: node.headroom && node.headroom / loadFactor,
+    ...(isSizedByLoad && { instancesNeeded: countAtTarget(utilization * instances) }),
+  };
+}
+
 function refineDelays(
-  node: NodeReport,
+  node: SolverNode,
   { simulated, fansOut, hasGap, isTailOnly, reason }: NodeSample,
-): Partial<NodeReport> | null {
+): Partial<SolverNode> | null {
   const { waitMs, residenceMs } = simulated;
   const [mean, analyticMean, analyticResidence] = [waitMs.mean.value, node.waitMs.mean, node.residenceMs.mean];
   if (mean === null || analyticMean === null || analyticResidence === null) return null;
@@ -133,7 +141,7 @@ function refineDelays(
   };
 }
 
-export interface EdgeSample {
+export interface EdgeSample extends Pick<NodeSample, "hasFixedUsers"> {
   readonly simulated: SimulatedEdge;
   readonly pooled: PooledRecords;
   /** Station indices of the edge's connection pool and link. */
@@ -152,12 +160,14 @@ export function refineEdge(edge: EdgeReport, sample: EdgeSample): Partial<EdgeRe
   const connections = edge.connections && refineResource(edge.connections, sample.pool, sample);
   const link = edge.link && refineResource(edge.link, sample.link, sample);
   if (!hasNewRate && connections === edge.connections && link === edge.link) return null;
+  const rateFactor = ratio(simulated.callsPerSecond, edge.callsPerSecond);
   return {
     connections,
     link,
     ...(hasNewRate && {
       callsPerSecond: simulated.callsPerSecond,
-      bytesPerSecond: edge.bytesPerSecond * ratio(simulated.callsPerSecond, edge.callsPerSecond),
+      bytesPerSecond: edge.bytesPerSecond * rateFactor,
+      ...(sample.hasFixedUsers && { demandPerSecond: edge.demandPerSecond * rateFactor }),
       exactness,
     }),
   };

@@ -6,8 +6,8 @@ import { stampedeCalls } from "#src/core/engine/caching/stampede.ts";
 import { warmUpTime } from "#src/core/engine/caching/warm-up.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
 import { groupBy, maxOf } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -23,14 +23,14 @@ const warmFraction = 0.9;
 /** Reports a cache's hit ratio, warm-up time, and staleness. Returns null if the node isn't a cache. */
 export function cacheReport(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   operations: OperationRates,
   node: ResolvedNode,
 ): CacheReport | null {
   const { cache, hitRatio } = node;
   if (cache === null || hitRatio === null) return null;
   const { content, computed } = cache;
-  const rates = ratesAt(compiled, solution, operations, node, cache);
+  const rates = ratesAt(compiled, demand, operations, node, cache);
   const unitMs = computed === null ? null : timeUnitMsOf(computed, rates.reads);
   const staleness = computed === null || unitMs === null ? null : stalenessAt(computed, rates, unitMs);
   const expires = content.ttlMs !== null && !content.ttlRenewedByHits;
@@ -82,7 +82,7 @@ interface Rates {
 
 function ratesAt(
   { model, resolved, callsOfEdge }: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   operations: OperationRates,
   node: ResolvedNode,
   { content }: ResolvedCache,
@@ -95,7 +95,7 @@ function ratesAt(
     for (const call of callsOfEdge[edge.index] ?? []) {
       const routine = calledRoutine(model, call);
       if (routine?.operation === "write")
-        originWrites += payloadsOf(routine) * (solution.calls[call]?.attemptsPerSecond ?? 0);
+        originWrites += payloadsOf(routine) * (demand.calls[call]?.attemptsPerSecond ?? 0);
     }
   }
   return {

@@ -2,25 +2,29 @@ import type { CallBytes } from "#src/core/design/call-bytes.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
+import type { RequestRates } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
 import type {
   EdgeReport,
   EdgeResourceReport,
   LimitingResource,
   NodeReport,
 } from "#src/core/results/analysis-report.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { serverDemandOf } from "../demand.ts";
 import { poolNeverQueues, transmissionMs } from "../link/edge-stations.ts";
 import { effectiveMode, payloadSizeOf, payloadsOf } from "../resolve/batches.ts";
 import { conditionFor, followsRoutes } from "../resolve/call-conditions.ts";
 import type { CallCondition, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import type { Costs } from "./cost/monthly-costs.ts";
-import { type SolvedDesign, stationResultOf } from "./solved-design.ts";
+import type { SolvedDesign } from "./solved-design.ts";
 
-function isShaper({ rateLimits }: CompiledDesign, station: number): boolean {
+export function isShaper({ rateLimits }: CompiledDesign, station: number): boolean {
   return [...rateLimits.values()].some((ref) => ref.type === "shaper" && ref.station === station);
 }
 
@@ -98,37 +102,37 @@ function isBypassed({ edges, outgoing }: ResolvedDesign, caller: ResolvedNode, c
 /** Attempts per second on an edge, across all journeys. `weightOf` gives an amount per attempt instead of 1. */
 export function edgeCallRate(
   { callsOfEdge, model }: CompiledDesign,
-  solution: Solution,
+  rates: RequestRates,
   edge: number,
   weightOf: (routine: Routine | undefined) => number = () => 1,
 ): number {
   return sumBy(callsOfEdge[edge] ?? [], (call) => {
     const weight = weightOf(calledRoutine(model, call));
-    return weight && weight * (solution.calls[call]?.attemptsPerSecond ?? 0);
+    return weight && weight * (rates.calls[call]?.attemptsPerSecond ?? 0);
   });
 }
 
 /** Payloads per second on an edge. Counts each call in a round trip and each record in a batch. */
 export function edgePayloadRate(
   compiled: CompiledDesign,
-  solution: Solution,
+  rates: RequestRates,
   edge: number,
   operation?: "read" | "write",
 ): number {
-  return edgeCallRate(compiled, solution, edge, (routine) =>
+  return edgeCallRate(compiled, rates, edge, (routine) =>
     operation === undefined || operation === routine?.operation ? payloadsOf(routine) : 0,
   );
 }
 
 export function edgeByteRate(
   compiled: CompiledDesign,
-  solution: Solution,
+  rates: RequestRates,
   edge: ResolvedEdge,
   direction: keyof CallBytes = "total",
 ): number {
   return edgeCallRate(
     compiled,
-    solution,
+    rates,
     edge.index,
     (routine) => payloadSizeOf(edge, routine)[direction] * payloadsOf(routine),
   );
@@ -139,24 +143,20 @@ export function edgeFailureRate({ callsOfEdge }: CompiledDesign, solution: Solut
   return sumBy(callsOfEdge[edge] ?? [], (call) => solution.calls[call]?.failedPerSecond ?? 0);
 }
 
-export function edgeReports(
-  { compiled, solution }: SolvedDesign,
-  costs: Costs,
-  withExactness: boolean,
-): readonly EdgeReport[] {
+export function edgeReports(solved: SolvedDesign, costs: Costs, withExactness: boolean): readonly EdgeReport[] {
+  const { compiled, demand, solution } = solved;
   return compiled.resolved.edges.map((edge) => {
     const callsPerSecond = edgeCallRate(compiled, solution, edge.index);
     const exactness = withExactness ? lowestAccuracy(compiled, solution, edge.index) : undefined;
     const { pool = null, link = null } = compiled.stationsOfEdge.get(edge.index) ?? {};
-    const bytesPerSecond = edgeByteRate(compiled, solution, edge);
+    const bytesPerSecond = edgeByteRate(compiled, demand, edge);
     const meanBytes =
       link === null || bytesPerSecond === 0
         ? undefined
-        : bytesPerSecond / edgePayloadRate(compiled, solution, edge.index);
-    const onLink = link === null ? undefined : solution.stations[link];
+        : bytesPerSecond / edgePayloadRate(compiled, demand, edge.index);
     return {
       id: edge.edge.id,
-      demandPerSecond: callsPerSecond,
+      demandPerSecond: edgeCallRate(compiled, demand, edge.index),
       callsPerSecond,
       ...(exactness !== undefined && { exactness }),
       bytesPerSecond,
@@ -166,11 +166,9 @@ export function edgeReports(
       ...conditionReport(compiled, edge),
       networkMs: edge.networkMs,
       circuitBreaker: breakerReport(solution, edge.index),
-      connections: connectionsOf(compiled, solution, edge, pool),
+      connections: connectionsOf(solved, edge, pool),
       link:
-        onLink === undefined
-          ? null
-          : { ...edgeResourceReport(onLink), transmissionMs: transmissionMs(edge, meanBytes) },
+        link === null ? null : { ...edgeResourceReport(solved, link), transmissionMs: transmissionMs(edge, meanBytes) },
     };
   });
 }
@@ -195,35 +193,29 @@ function breakerReport(solution: Solution, edge: number): EdgeReport["circuitBre
   };
 }
 
-function connectionsOf(
-  compiled: CompiledDesign,
-  solution: Solution,
-  edge: ResolvedEdge,
-  pool: number | null,
-): EdgeReport["connections"] {
+function connectionsOf(solved: SolvedDesign, edge: ResolvedEdge, pool: number | null): EdgeReport["connections"] {
   if (edge.connectionPool === null) return null;
-  const size = edge.connectionPool * callerInstancesOf(compiled, solution, edge);
-  const station = pool === null ? undefined : solution.stations[pool];
-  if (station !== undefined) return { size, ...edgeResourceReport(station) };
-  return poolNeverQueues(edge) ? { size, ...nonQueueingPoolReport(compiled, solution, edge, size) } : null;
+  const size = edge.connectionPool * callerInstancesOf(solved, edge);
+  if (pool !== null) return { size, ...edgeResourceReport(solved, pool) };
+  return poolNeverQueues(edge) ? { size, ...nonQueueingPoolReport(solved, edge, size) } : null;
 }
 
 /** Returns the source's instance count, or the instances in use if it autoscales. */
-function callerInstancesOf(
-  compiled: CompiledDesign,
-  solution: Solution,
-  { source: { serving, index } }: ResolvedEdge,
-): number {
-  const station = stationResultOf(compiled, solution, index);
+function callerInstancesOf({ compiled, demand }: SolvedDesign, { source: { serving, index } }: ResolvedEdge): number {
+  const station = serverDemandOf(compiled, demand, index);
   if (serving?.autoscaling === undefined || station === undefined) return serving?.instances ?? 1;
   return station.servers / serving.concurrency;
 }
 
-function edgeResourceReport(station: StationResult): EdgeResourceReport {
+function edgeResourceReport({ demand, solution }: SolvedDesign, index: number): EdgeResourceReport {
+  const station = required(solution.stations[index], "station");
+  const needed = required(demand.stations[index], "station");
   const p99 = station.waitDistribution === null ? null : quantile(station.waitDistribution, 0.99);
   return {
+    state: componentState({ ...needed, isBlocked: station.saturated }),
+    demandUtilization: needed.utilization,
     utilization: station.utilization,
-    capacityPerSecond: finiteOrNull(station.capacityPerSecond),
+    capacityPerSecond: finiteOrNull(needed.capacityPerSecond),
     waitMs: { mean: station.meanWaitMs, p99 },
     queueLength: station.meanQueueLength,
     backlogGrowthPerSecond: station.backlogGrowthPerSecond,
@@ -233,12 +225,8 @@ function edgeResourceReport(station: StationResult): EdgeResourceReport {
 }
 
 /** Reports a connection pool that never queues. Busy connections = call rate × mean latency (Little's law). */
-function nonQueueingPoolReport(
-  compiled: CompiledDesign,
-  solution: Solution,
-  edge: ResolvedEdge,
-  size: number,
-): EdgeResourceReport {
+function nonQueueingPoolReport(solved: SolvedDesign, edge: ResolvedEdge, size: number): EdgeResourceReport {
+  const { compiled, solution } = solved;
   let calls = 0;
   let busy = 0;
   for (const call of compiled.callsOfEdge[edge.index] ?? []) {
@@ -253,9 +241,15 @@ function nonQueueingPoolReport(
     calls += rate;
     if (rate > 0) busy += (rate * heldMs) / 1000;
   }
-  const maxBusy = (edge.source.serving?.concurrency ?? 0) * callerInstancesOf(compiled, solution, edge);
+  const maxBusy = (edge.source.serving?.concurrency ?? 0) * callerInstancesOf(solved, edge);
+  const utilization = Math.min(busy, maxBusy) / size;
+  // Each thread has at most one connection, so the pool's demand is at most that of the threads.
+  const busyThreads = serverDemandOf(compiled, solved.demand, edge.source.index)?.busyServers ?? 0;
+  const demandUtilization = Math.min(utilization, busyThreads / size);
   return {
-    utilization: Math.min(busy, maxBusy) / size,
+    state: componentState({ utilization: demandUtilization, isSelfLimiting: true }),
+    demandUtilization,
+    utilization,
     capacityPerSecond: busy > 0 && Number.isFinite(busy) ? (size * calls) / busy : null,
     waitMs: { mean: 0, p99: 0 },
     queueLength: 0,

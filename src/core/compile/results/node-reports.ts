@@ -4,6 +4,7 @@ import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
+import type { StationDemand } from "#src/core/engine/model/demand.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import {
@@ -13,13 +14,14 @@ import {
   utilizationTarget,
 } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
-import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import type { SolverNode } from "#src/core/results/solver-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
-import { definedFields } from "#src/core/util/collections.ts";
-import { finiteOrNull } from "#src/core/util/numbers.ts";
+import { definedFields, maxOf } from "#src/core/util/collections.ts";
+import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
-import { isAutoSized } from "../auto-size.ts";
+import { required } from "#src/core/util/required.ts";
+import { serverDemandOf } from "../demand.ts";
 import { type Fleet, fleetsOf } from "../fleet.ts";
 import { upstreamRouters } from "../link/node-station.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
@@ -31,15 +33,16 @@ import type { Costs } from "./cost/monthly-costs.ts";
 import { saturatedEdgeResourceOf } from "./edge-reports.ts";
 import { imbalanceOf } from "./instance-imbalance.ts";
 import { lateRejectionsByNode } from "./late-rejections.ts";
-import { trafficOfNodes } from "./load-reports.ts";
+import { loadReports } from "./load-reports.ts";
 import { pausesByNode, variableWorkByNode } from "./node-delays.ts";
-import { nodeDemands } from "./node-demands.ts";
+import { earlyRejections, serverPoolsOf, visitsPerNode } from "./node-demands.ts";
 import { operationRates } from "./operation-rates.ts";
-import { priorityReports } from "./priority-quota-reports.ts";
+import { priorityReports, quotaReports } from "./priority-quota-reports.ts";
+import { rateLimitAt } from "./rate-limit-report.ts";
 import { type InstanceNeeds, replicasNeeded } from "./replicas-needed.ts";
 import type { ReportBudget } from "./report-budget.ts";
 import { residenceDistribution } from "./residence-distribution.ts";
-import { assumedMachineId, resourceReporter } from "./resource-reports.ts";
+import { resourceReporter } from "./resource-reports.ts";
 import { retryZone } from "./retry-collapse.ts";
 import { type LoadIndependent, type SolvedDesign, stationResultOf } from "./solved-design.ts";
 
@@ -62,10 +65,11 @@ export function nodeReporter(
   /** Null skips the latency distributions. */
   budget: ReportBudget | null,
 ): (node: ResolvedNode) => SolverNode {
-  const { compiled, solution, loadIndependent, unmodeled } = solved;
+  const { compiled, demand, solution, loadIndependent, unmodeled } = solved;
+  const loads = loadReports(solved).parts;
   const metricsOf = metricsOfNodes(solved, budget);
-  const operations = operationRates(compiled, solution);
-  const resourcesOf = resourceReporter(compiled, solution);
+  const operations = operationRates(compiled, demand);
+  const resourcesOf = resourceReporter(compiled, demand);
   const peakBacklogOf = loadIndependent.peakBacklogsAt(solution);
   const exactnessOf = (index: number, station: StationResult | undefined): Accuracy => {
     const exactness = station?.accuracy ?? passThrough;
@@ -78,13 +82,13 @@ export function nodeReporter(
     const saturatedBy =
       station?.saturated === true ? ({ resource: "servers", edge: null } as const) : saturatedResource;
     const exactness = exactnessOf(index, station);
-    const cache = cacheReport(compiled, solution, operations, node);
+    const cache = cacheReport(compiled, demand, operations, node);
     const peakBacklog = peakBacklogOf(index);
-    const metrics = metricsOf(node, station, peakBacklog);
+    const load = required(loads[index], "node");
     return {
-      id: node.node.id,
-      ...metrics,
-      ...(station !== undefined && resourcesOf(node, station, metrics)),
+      ...load,
+      ...metricsOf(node, load, station, peakBacklog),
+      ...resourcesOf(node, load),
       ...(peakBacklog !== null && { peakBacklog }),
       ...(saturatedResource !== null && withoutSteadyState),
       availability: loadIndependent.outages.nodeAvailability[index] ?? 1,
@@ -106,7 +110,6 @@ const passThroughMetrics = {
   utilization: 0,
   offeredUtilization: 0,
   unclippedUtilization: 0,
-  capacityPerSecond: null,
   headroom: null,
   queueLength: 0,
   waitMs: { mean: 0, p99: 0 },
@@ -131,27 +134,23 @@ const withoutSteadyState = {
 type TrafficMetrics = Pick<
   SolverNode,
   | keyof typeof passThroughMetrics
-  | keyof NodeDemand
   | "arrivalsPerSecond"
   | "completedPerSecond"
   | "rejectedPerSecond"
-  | "autoSized"
-  | "assumedMachine"
   | "instancesRecommended"
   | "quotas"
-  | "limitBasis"
   | "readsPerSecond"
 >;
 
 type NodeLatencies = Pick<SolverNode, "residenceMs"> & { readonly waitMs: Pick<SolverNode["waitMs"], "p99"> };
 
-function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, budget: ReportBudget | null) {
-  const trafficOf = trafficOfNodes(compiled, solution);
-  const demandOf = nodeDemands(compiled, solution, () => loadIndependent.waitsFor);
+function metricsOfNodes(solved: SolvedDesign, budget: ReportBudget | null) {
+  const { compiled, demand, solution, loadIndependent } = solved;
+  const visits = visitsPerNode(compiled, solution);
   const routers = upstreamRouters(compiled.resolved);
   const pauses = once(() => pausesByNode(compiled, solution));
   const work = once(() => variableWorkByNode(compiled, solution));
-  const operations = once(() => operationRates(compiled, solution));
+  const operations = once(() => operationRates(compiled, demand));
   const lateRejections = lateRejectionsByNode(compiled, solution);
   const fleets = once(() => fleetsOf(compiled.resolved));
   const latenciesOf = (node: ResolvedNode, station: StationResult, shaper: StationResult | null): NodeLatencies => {
@@ -173,57 +172,36 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
   };
   return (
     node: ResolvedNode,
+    load: NodeLoad,
     station: StationResult | undefined,
     peakBacklog: PeakBacklogReport | null,
   ): TrafficMetrics => {
     const { index } = node;
-    const {
-      passed,
-      refused,
-      limit,
-      limitBasis,
-      quotas,
-      readsPerSecond,
-      arrivalsPerSecond: allPerSecond,
-      capacityPerSecond,
-      offeredUtilization,
-    } = trafficOf(node, station);
-    const demand = demandOf(index, {
-      arrivalsPerSecond: allPerSecond,
-      capacityPerSecond,
-      offeredUtilization,
-      readsPerSecond,
-      limitBasis,
-    });
-    if (station === undefined)
+    const passed = visits[index] ?? 0;
+    const refused = earlyRejections(compiled, solution, node, passed);
+    const servers = serverDemandOf(compiled, demand, index);
+    if (station === undefined || servers === undefined)
       return {
         ...passThroughMetrics,
-        ...demand,
-        arrivalsPerSecond: allPerSecond,
+        arrivalsPerSecond: passed,
         completedPerSecond: passed - refused,
         rejectedPerSecond: refused,
       };
     const modelStation = compiled.model.stations[compiled.stationOfNode[index] ?? -1];
-    const waitsFor = blockingCauseAt(loadIndependent, solution.load, index);
+    const limit = rateLimitAt(solved, index);
     const limited = limit?.report.rejectedPerSecond ?? 0;
     const { waitMs, residenceMs } = latenciesOf(node, station, limit?.shaper ?? null);
-    const { arrivalsPerSecond } = station;
-    const headroom = Math.min(
-      arrivalsPerSecond > 0 ? station.capacityPerSecond / arrivalsPerSecond : Number.POSITIVE_INFINITY,
-      limit === null ? Number.POSITIVE_INFINITY : 1 / limit.report.utilization,
-      node.expectations.pooling === undefined && demand.demandUtilization === offeredUtilization
-        ? Number.POSITIVE_INFINITY
-        : 1 / demand.demandUtilization,
-    );
-    const blocker = station.saturated ? demand.blockedBy : undefined;
+    const pools = serverPoolsOf(compiled, node).flatMap((pool) => solution.stations[pool] ?? []);
+    const atLimit = limit === null ? 0 : (station.arrivalsPerSecond + limited) / limit.report.ratePerSecond;
+    const backlog = backlogReportAt(solved, solution, node, peakBacklog);
+    const blocker = station.saturated ? load.blockedBy : undefined;
+    const waitsFor = blockingCauseAt(loadIndependent, solution.load, index);
     return {
-      arrivalsPerSecond: allPerSecond,
-      capacityPerSecond,
-      offeredUtilization,
-      ...demand,
+      arrivalsPerSecond: station.arrivalsPerSecond + limited + refused,
+      offeredUtilization: roundToDigits(maxOf([station, ...pools], arrivalUtilization, atLimit), 12),
       utilization: station.utilization,
       unclippedUtilization: station.offeredUtilization,
-      headroom: finiteOrNull(headroom),
+      headroom: load.demandUtilization > 0 ? finiteOrNull((load.capacityPerSecond ?? 0) / load.demandPerSecond) : null,
       queueLength: addMeans(station.meanQueueLength, limit?.shaper?.meanQueueLength),
       waitMs: { mean: addMeans(station.meanWaitMs, limit?.shaper?.meanWaitMs), p99: waitMs.p99 },
       residenceMs,
@@ -232,33 +210,27 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
         station.rejectedPerSecond + limited + refused + station.completedPerSecond * (lateRejections.get(index) ?? 0),
       abandonedPerSecond: station.abandonedPerSecond,
       imbalance: modelStation === undefined ? null : imbalanceOf(modelStation, routers.get(index)),
-      backlogGrowthPerSecond: station.backlogGrowthPerSecond,
-      instances: instancesInUse(node, station),
-      ...definedFields({ assumedMachine: assumedMachineId(node) }),
-      ...(isAutoSized(node.node, node.kind) && { autoSized: true as const }),
+      backlogGrowthPerSecond: backlog?.growthPerSecond ?? station.backlogGrowthPerSecond,
+      instances: instancesInUse(node, servers),
       ...(node.kind.role === "replica"
-        ? replicasNeeded(fleets()(node), compiled, node, station, operations().writes[index] ?? 0)
+        ? replicasNeeded(fleets()(node), compiled, node, servers, operations().writes[index] ?? 0)
         : Number(node.settings["shards"]) > 1 ||
             node.quotas?.some(({ control }) => control.setting !== "instances") ||
             exceedsModelMemory(node.settings) ||
-            loadIndependent.hotShards.has(index) ||
-            (blocker !== undefined && waitsFor === null)
+            loadIndependent.hotShards.has(index)
           ? { instancesNeeded: null }
-          : computeInstancesNeeded(
-              fleets()(node),
-              node,
-              station,
-              waitsFor === null ? null : waitsFor.busyServers * solution.load,
-              limit?.report.utilization ?? 0,
-            )),
+          : computeInstancesNeeded(fleets()(node), node, servers, limit?.report.utilization ?? 0)),
       waitsFor: blocker ?? compiled.model.nodeIds[waitsFor?.node ?? -1] ?? null,
-      backlog: backlogReportAt({ compiled, loadIndependent }, solution, node, peakBacklog),
+      backlog,
       rateLimit: limit?.report ?? null,
-      ...(limitBasis !== undefined && { limitBasis }),
-      ...(quotas !== undefined && { quotas }),
-      ...(readsPerSecond !== undefined && { readsPerSecond }),
+      ...definedFields({ quotas: quotaReports(compiled, demand, index), readsPerSecond: load.readDemandPerSecond }),
     };
   };
+}
+
+/** Returns arrivals divided by capacity, counting only the traffic that gets past upstream bottlenecks. */
+function arrivalUtilization({ arrivalsPerSecond, capacityPerSecond }: StationResult): number {
+  return finiteOrNull(arrivalsPerSecond / capacityPerSecond) ?? 0;
 }
 
 /**
@@ -282,7 +254,7 @@ function addMeans(mean: number | null, shaperMean: number | null = 0): number | 
  * Returns the instances that serve requests. An autoscaled node uses as many as its load requires, and a stream
  * consumer at most one per partition.
  */
-export function instancesInUse(node: ResolvedNode, station: StationResult): number | null {
+export function instancesInUse(node: ResolvedNode, station: StationDemand): number | null {
   return node.serving === null ? null : station.servers / node.serving.concurrency;
 }
 
@@ -293,22 +265,16 @@ function blockingCauseAt(loadIndependent: LoadIndependent, load: number, node: n
   return cause === undefined || cause.edge !== null || !isAboveTarget ? null : cause;
 }
 
-/**
- * Returns the instances needed to stay within the utilization target at the current arrival rate and service time. If
- * threads block on a saturated dependency, uses the service time without that queueing.
- */
+/** Returns the instances that keep the demand within the utilization target. */
 function computeInstancesNeeded(
   fleet: Fleet,
   node: ResolvedNode,
-  station: StationResult,
-  busyServers: number | null,
+  station: StationDemand,
   limitUtilization: number,
 ): InstanceNeeds {
   const instances = instancesInUse(node, station) ?? 0;
-  const busy = busyServers === null ? null : busyServers / (node.serving?.concurrency ?? 1);
-  const limited = node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true ? limitUtilization * instances : 0;
-  const utilization = Math.max(busy ?? station.offeredUtilization * instances, limited) / instances;
-  if (!Number.isFinite(utilization)) return { instancesNeeded: null };
+  const limitGrows = node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true;
+  const utilization = Math.max(station.utilization, limitGrows ? limitUtilization : 0);
   const { isBuffered, skewAt } = fleet;
   // Consumers get whole partitions, so one more instance may not relieve the busiest.
   const forPartitions = isBuffered

@@ -1,4 +1,4 @@
-import type { Solution } from "#src/core/engine/model/solution.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import { sumBy, totalsBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedDesign } from "../resolve/resolved-design.ts";
@@ -17,7 +17,7 @@ export interface OperationRates {
   readonly storedPerSecond: number;
 }
 
-export function operationRates(compiled: CompiledDesign, solution: Solution): OperationRates {
+export function operationRates(compiled: CompiledDesign, demand: Demand): OperationRates {
   const { model, resolved, unreachable } = compiled;
   const reads = new Array<number>(model.nodeIds.length).fill(0);
   const writes = new Array<number>(model.nodeIds.length).fill(0);
@@ -25,12 +25,12 @@ export function operationRates(compiled: CompiledDesign, solution: Solution): Op
   /** Write rates by journey index and then node index, for journeys that write to a data store. */
   const writesByJourney = new Map<number, Map<number, number>>();
   model.routines.forEach(({ node, journey, edge, operation, calls = 1, records: perCall = 1 }, index) => {
-    const rate = calls * (solution.routines[index]?.visitsPerSecond ?? 0);
+    const rate = calls * (demand.routines[index]?.visitsPerSecond ?? 0);
     if (edge !== null || unreachable.has(index) || rate === 0) return;
     const rates = operation === "write" ? writes : reads;
     rates[node] = (rates[node] ?? 0) + rate;
     if (operation !== "write") return;
-    const added = rate * perCall * firstAttemptFraction(compiled, solution, node, index);
+    const added = rate * perCall * firstAttemptFraction(compiled, demand, node, index);
     records[node] = (records[node] ?? 0) + added;
     if (perCall > 1) batched[node] = (batched[node] ?? 0) + added;
     if (resolved.nodes[node]?.kind.role !== "store") return;
@@ -40,7 +40,7 @@ export function operationRates(compiled: CompiledDesign, solution: Solution): Op
   let storedPerSecond = 0;
   const firstWrites = [...records];
   for (const [journey, written] of writesByJourney) {
-    const requests = solution.journeys[journey]?.offeredPerSecond ?? 0;
+    const requests = demand.journeys[journey]?.offeredPerSecond ?? 0;
     storedPerSecond += requests;
     for (const [node, rate] of extraWrites(resolved, written, requests))
       firstWrites[node] = (firstWrites[node] ?? 0) - rate;
@@ -48,18 +48,13 @@ export function operationRates(compiled: CompiledDesign, solution: Solution): Op
   return { reads, writes, records, batched, firstWrites, storedPerSecond };
 }
 
-/** Retries against a failing store repeat the same record. Each write either succeeds once or finally fails. */
-function firstAttemptFraction(
-  { model, state }: CompiledDesign,
-  solution: Solution,
-  node: number,
-  routine: number,
-): number {
+/** Retries against a failing store repeat the same record. */
+function firstAttemptFraction({ model, state }: CompiledDesign, demand: Demand, node: number, routine: number): number {
   const id = model.nodeIds[node] ?? "";
   if (!state.down.has(id) && !state.errorRatio.has(id)) return 1;
-  const { visitsPerSecond = 1, successRatio = 1 } = solution.routines[routine] ?? {};
-  const calls = solution.calls.filter((_, call) => model.calls[call]?.routine === routine);
-  return Math.min(1, successRatio + sumBy(calls, ({ failedPerSecond }) => failedPerSecond) / visitsPerSecond);
+  const { visitsPerSecond = 1 } = demand.routines[routine] ?? {};
+  const calls = demand.calls.filter((_, call) => model.calls[call]?.routine === routine);
+  return Math.min(1, sumBy(calls, ({ firstAttemptsPerSecond }) => firstAttemptsPerSecond) / visitsPerSecond);
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { StationResult } from "#src/core/engine/model/solution.ts";
+import type { StationDemand } from "#src/core/engine/model/demand.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -15,15 +15,15 @@ export function replicasNeeded(
   { needsSpare, zones }: Fleet,
   { partitions }: CompiledDesign,
   { index, settings }: ResolvedNode,
-  { arrivalsPerSecond, offeredUtilization }: StationResult,
+  { demandPerSecond, utilization }: StationDemand,
   writesPerSecond: number,
 ): InstanceNeeds {
   const { shards = 1, instancesPerShard = 1 } = partitions.get(index)?.partitioning ?? {};
-  const applies = Math.min(arrivalsPerSecond, writesPerSecond * instancesPerShard);
+  const applies = Math.min(demandPerSecond, writesPerSecond * instancesPerShard);
   const writeWork = applies * Number(settings["writeWork"] ?? 1);
-  const byWrites = writeWork === 0 ? 0 : (offeredUtilization * writeWork) / (writeWork + arrivalsPerSecond - applies);
-  if (!(byWrites < utilizationTarget && Number.isFinite(offeredUtilization))) return { instancesNeeded: null };
-  const busy = instancesPerShard * (offeredUtilization - byWrites);
+  const byWrites = writeWork === 0 ? 0 : (utilization * writeWork) / (writeWork + demandPerSecond - applies);
+  if (byWrites >= utilizationTarget) return { instancesNeeded: null };
+  const busy = instancesPerShard * (utilization - byWrites);
   const needed = countAtTarget(busy, utilizationTarget - byWrites);
   const recommended = recommendInstances(busy, { repeated: byWrites, needsSpare, zones });
   const isTooFew = (instancesPerShard === 1 ? needed : recommended) > instancesPerShard;

@@ -1,5 +1,5 @@
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { RequestWork } from "#src/core/results/resource-report.ts";
 import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
@@ -10,11 +10,11 @@ import type { ResolvedNode } from "../resolve/resolved-design.ts";
 /** Returns a function that compares a node's requests with the plain read that its capacity setting describes. */
 export function requestWorkReporter(
   { model, machineLimits }: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
 ): (node: ResolvedNode, meanServiceMs: number) => RequestWork | undefined {
   const visitsByNode = once(() =>
     groupBy(
-      model.routines.map((routine, index) => ({ routine, rate: solution.routines[index]?.visitsPerSecond ?? 0 })),
+      model.routines.map((routine, index) => ({ routine, rate: demand.routines[index]?.visitsPerSecond ?? 0 })),
       ({ routine, rate }) => (routine.edge === null && rate > 0 ? routine.node : -1),
     ),
   );

@@ -2,17 +2,19 @@ import { servedModelOf } from "#src/core/component-api/models/model-server.ts";
 import { requiredBytes, usableBytes } from "#src/core/component-api/models/roofline.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { assumedMachineOf } from "#src/core/design/guesses.ts";
-import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ResourceReport } from "#src/core/results/resource-report.ts";
 import { definedFields, maxOf } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
+import { serverDemandOf } from "../demand.ts";
 import { hasAutoPartitions, partitionSharesOf } from "../link/consumer-partitions.ts";
 import { quotaUtilization } from "../link/rate-limits.ts";
 import type { AppliedQuota, ResolvedNode } from "../resolve/resolved-design.ts";
+import { limitDemandOf } from "./rate-limit-report.ts";
 import { requestWorkReporter } from "./request-work.ts";
 
-type Load = Pick<NodeReport, "demandPerSecond" | "demandUtilization" | "rateLimit" | "limitBasis">;
+type Load = Pick<NodeReport, "demandUtilization" | "limitBasis">;
 
 /** The title, the unit, and its size in base units. */
 const labels = {
@@ -58,31 +60,24 @@ function modelRows({ kind, rawSettings, settings }: ResolvedNode, utilization: n
 /** Splits a node's utilization by resource. The highest, memory aside, is the utilization that its card shows. */
 export function resourceReporter(
   compiled: CompiledDesign,
-  solution: Solution,
-): (
-  node: ResolvedNode,
-  station: StationResult,
-  load: Load,
-) => Pick<NodeReport, "resources" | "limitingResource" | "work"> {
-  const workOf = requestWorkReporter(compiled, solution);
-  return (node, station, { demandPerSecond, demandUtilization, rateLimit, limitBasis }) => {
+  demand: Demand,
+): (node: ResolvedNode, load: Load) => Pick<NodeReport, "resources" | "limitingResource" | "work"> {
+  const workOf = requestWorkReporter(compiled, demand);
+  return (node, { demandUtilization, limitBasis }) => {
     const { serving, kind, rawSettings, settings } = node;
-    if (serving === null) return {};
+    const station = serverDemandOf(compiled, demand, node.index);
+    if (serving === null || station === undefined) return {};
+    const rateLimit = limitDemandOf(compiled, demand, node.index) ?? null;
     const isPooler = node.expectations.pooling !== undefined;
-    const busy =
-      limitBasis !== undefined || isPooler
-        ? Math.min(demandUtilization, station.offeredUtilization)
-        : demandUtilization;
+    const busy = limitBasis !== undefined || isPooler ? station.utilization : demandUtilization;
     if (node.quotas !== undefined) {
-      // The station's offered load includes the requests that an upstream limit rejects.
-      const servers =
-        limitBasis === undefined ? busy : Math.min(busy, demandPerSecond / station.capacityPerSecond || 0);
-      const resources = node.quotas.map((quota) => quotaRow(quota, quotaUtilization(quota, demandPerSecond, servers)));
+      const { demandPerSecond } = rateLimit ?? station;
+      const resources = node.quotas.map((quota) => quotaRow(quota, quotaUtilization(quota, demandPerSecond, busy)));
       // A configured capacity or a slowdown can be tighter than the quotas.
-      if (resources.every(({ utilization }) => utilization * rounding < servers))
+      if (resources.every(({ utilization }) => utilization * rounding < busy))
         resources.push(row("capacity", station.capacityPerSecond, busy));
       if (rateLimit !== null && limitBasis !== "quota" && settings["model"] && settings["rateLimitPerSecond"] !== null)
-        resources.push(row("quota", rateLimit.ratePerSecond, rateLimit.utilization));
+        resources.push(row("quota", rateLimit.capacityPerSecond, rateLimit.utilization));
       return { resources, ...limitOf(resources) };
     }
     const work = workOf(node, station.meanServiceMs);
@@ -115,7 +110,7 @@ export function resourceReporter(
     for (const { resource, available, relativeUse } of rates)
       resources.push(row(resource, available, processing * relativeUse));
     if (rateLimit !== null) {
-      const limit = row("quota", rateLimit.ratePerSecond, limitBasis ? demandUtilization : rateLimit.utilization);
+      const limit = row("quota", rateLimit.capacityPerSecond, rateLimit.utilization);
       resources[limitBasis ? "unshift" : "push"](limit);
     } else if (isPooler && demandUtilization > busy * rounding) {
       const pool = { ...row("workers", 100, demandUtilization), title: "Server pool", unit: "percent" };

@@ -4,6 +4,7 @@ import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-lo
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import type { SolverNode } from "#src/core/results/solver-report.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -19,10 +20,10 @@ export interface RetryCollapse {
 
 /** Adds the time to collapse to each node that retries can overload at this load. */
 export function withCollapseTimes(
-  nodes: readonly NodeReport[],
+  nodes: readonly SolverNode[],
   collapse: RetryCollapse,
   load: number,
-): readonly NodeReport[] {
+): readonly SolverNode[] {
   return nodes.map((node, index) => {
     const seconds = node.retryZone === null || node.retryZone === "safe" ? null : collapse.secondsAt(index, load);
     // The time is 0 if first attempts alone overload the node.

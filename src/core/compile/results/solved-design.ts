@@ -1,4 +1,5 @@
 import type { ClosedBounds } from "#src/core/engine/closed-network/throughput-bounds.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -11,6 +12,7 @@ export interface SolvedDesign {
   readonly compiled: CompiledDesign;
   readonly loadIndependent: LoadIndependent;
   readonly unmodeled: UnmodeledSettings;
+  readonly demand: Demand;
   readonly solution: Solution;
 }
 

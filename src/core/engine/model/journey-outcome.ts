@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** What happens to a journey's requests, in every solver. The three rates add up to its traffic. */
 export interface JourneyOutcome {
@@ -43,11 +44,12 @@ export function outcomeOf(offeredPerSecond: number, fractions: SolvedFractions):
   const slow = withoutNoise(fractions.slow);
   const failed = withoutNoise(1 - fractions.ok - slow);
   const filtered = Math.min(failed, fractions.filtered ?? 0);
+  const rateOf = (fraction: number): number => roundToDigits(offeredPerSecond * fraction, 13);
   return {
-    okPerSecond: offeredPerSecond * withoutNoise(1 - slow - failed),
-    slowPerSecond: offeredPerSecond * slow,
-    failedPerSecond: offeredPerSecond * failed,
-    ...(filtered > 0 && { filteredPerSecond: offeredPerSecond * filtered }),
+    okPerSecond: rateOf(withoutNoise(1 - slow - failed)),
+    slowPerSecond: rateOf(slow),
+    failedPerSecond: rateOf(failed),
+    ...(filtered > 0 && { filteredPerSecond: rateOf(filtered) }),
   };
 }
 

@@ -88,6 +88,16 @@ export function meanDurationMs(outcome: Outcome | undefined): number {
  * blocking, and bounded queues.
  */
 export function solveClosedAtLoad(prepared: PreparedModel, load: number): ClosedAtLoad {
+  const last = lastSolved.get(prepared);
+  const solved = last?.load === load ? last.solved : solveUserRates(prepared, load);
+  lastSolved.set(prepared, { load, solved });
+  return solved;
+}
+
+/** Demand and the solution share this result. */
+const lastSolved = new WeakMap<PreparedModel, { readonly load: number; readonly solved: ClosedAtLoad }>();
+
+function solveUserRates(prepared: PreparedModel, load: number): ClosedAtLoad {
   const { model } = prepared;
   const closed = model.journeys.flatMap((journey, index) => (journey.closed === null ? [] : [index]));
   if (closed.length === 0 || load === 0) return { prepared, converged: true };

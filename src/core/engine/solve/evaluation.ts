@@ -31,6 +31,7 @@ import { repeatedOutcome } from "./repeated-outcome.ts";
 import { findStationBursts } from "./station-bursts.ts";
 import { computeStationState, stateFor, visitOutcome } from "./station-state.ts";
 import type { Demand, StationState } from "./station-types.ts";
+import { unthrottledMs } from "./throttled-station.ts";
 
 /** Estimated compute cost, charged against the solver's work budget. */
 const STEPS_PER_CALL = 2000;
@@ -59,7 +60,7 @@ export class Evaluation {
 
   /**
    * `factor` scales the traffic. `only` selects the non-blocking stations to solve, and `pools` lists the worker pools
-   * that limit their concurrency.
+   * that limit their concurrency. The other stations have no queue.
    */
   constructor(
     prepared: PreparedModel,
@@ -214,7 +215,10 @@ export class Evaluation {
 
   private workOutcome(step: Program & { readonly op: "work" }, routine: number): Outcome {
     const state = this.stationFor(step.station, routine);
-    if (state === undefined) return instantSuccess;
+    if (state === undefined) {
+      const meanMs = unthrottledMs(step.demand, this.prepared.model.stations[step.station]?.cpuQuota);
+      return successAfter(this.prepared.distributionOf({ ...step.demand, meanMs }));
+    }
     const admitted = this.conditions.completed[step.lane ?? step.station] ?? 1;
     if (this.prepared.stations[step.station]?.uniformDemand === null) {
       return visitOutcome(state, admitted, this.prepared.distributionOf(step.demand));

@@ -79,6 +79,13 @@ export function solveFlows(prepared: PreparedModel, load: number): SolvedFlows {
   return { ...flows, totalRounds, ejections };
 }
 
+/** If the solver stops with a larger remaining error than this, its results are meaningless. */
+const MAX_USABLE_RESIDUAL = 1e-3;
+
+export function isUnsolved({ converged, residual }: SolvedFlows): boolean {
+  return !converged && residual > MAX_USABLE_RESIDUAL;
+}
+
 /** Returns the request rates as if no station limited throughput. Used if the iteration doesn't converge. */
 export function unthrottledFlows(prepared: PreparedModel, load: number): SolvedFlows {
   const traffic = scaleTraffic(prepared.unthrottled, load);
@@ -220,7 +227,7 @@ class StepAccelerator {
   }
 }
 
-function scaleTraffic(traffic: Traffic, load: number): Traffic {
+export function scaleTraffic(traffic: Traffic, load: number): Traffic {
   const scale = (values: Float64Array): Float64Array => values.map((value) => value * load);
   const arrivalsBy = new Map<Parameters<Traffic["arrivalsByStep"]["get"]>[0], number>();
   for (const [step, rate] of traffic.arrivalsByStep) arrivalsBy.set(step, rate * load);

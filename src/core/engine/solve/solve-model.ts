@@ -5,7 +5,7 @@ import { solveClosedAtLoad } from "./closed-journeys.ts";
 import { computeJourneyTotals, type JourneyTotals, journeyResults } from "./journeys/journey-results.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { breakerResults, callResults, limiterResults, routineResults, stationResults } from "./solution-results.ts";
-import { type SolvedFlows, solveFlows, unthrottledFlows } from "./solve-flows.ts";
+import { isUnsolved, solveFlows, unthrottledFlows } from "./solve-flows.ts";
 import { collectWarnings } from "./warnings.ts";
 
 interface SolveOptions {
@@ -47,13 +47,6 @@ export function solveModel(model: PreparedModel, load: number, options: SolveOpt
       ...collectWarnings(prepared, flows, stations, load),
     ],
   };
-}
-
-/** If the solver stops with a larger remaining error than this, its results are meaningless. */
-const MAX_USABLE_RESIDUAL = 1e-3;
-
-function isUnsolved({ converged, residual }: SolvedFlows): boolean {
-  return !converged && residual > MAX_USABLE_RESIDUAL;
 }
 
 const emptyTotals = {

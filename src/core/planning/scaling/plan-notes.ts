@@ -45,7 +45,7 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
   const measures = large.map(({ after, name }) => {
     const [count, { utilization = 1 } = {}] = [
       maxInstancesOf(after),
-      end.minimumUsages().get(resourceKey("capacity", after.node.id)),
+      end.usages().get(resourceKey("capacity", after.node.id)),
     ];
     const rate = formatRateOf(rough((rateAt(after) * end.load) / (utilization * count)));
     const hint = after.serving?.holdsWorkerWhileWaiting
@@ -91,8 +91,8 @@ export function planNotes(today: Trial, end: Trial): readonly PlanNote[] {
   return Object.entries(notes).flatMap(([title, text]) => (text === null ? [] : { title, text }));
 }
 
-function describeStorage({ compiled, solution, design, load }: Trial): string | null {
-  const stores = growthReport(compiled, solution(), []).stores.flatMap(({ node: id, bytesPerDay, recordsPerDay }) => {
+function describeStorage({ compiled, demand, design, load }: Trial): string | null {
+  const stores = growthReport(compiled, demand(), []).stores.flatMap(({ node: id, bytesPerDay, recordsPerDay }) => {
     const node = compiled.resolved.nodeById.get(id);
     // A file has no typical size.
     const perDay = bytesPerDay ?? (node && isDatabase(node) ? recordsPerDay * recordBytes : 0);

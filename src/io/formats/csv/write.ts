@@ -6,7 +6,7 @@ import { costsByElement } from "#src/core/metrics/cost-text.ts";
 import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import type { ExportInput, TableName } from "../formats.ts";
 import { type Cell, formatCsv } from "./cells.ts";
 
@@ -17,7 +17,7 @@ const rowsOf = <Name extends string>(
   records: readonly Readonly<Record<NoInfer<Name>, Cell>>[],
 ): Rows => [names, ...records.map((record) => names.map((name) => record[name]))];
 
-const tables: Readonly<Record<TableName, (design: Design, report: AnalysisReport) => Rows>> = {
+const tables: Readonly<Record<TableName, (design: Design, report: SolverReport) => Rows>> = {
   parts: (design, { nodes }) =>
     rowsOf(
       [
@@ -129,5 +129,5 @@ function cellOf(value: unknown): Cell {
 }
 
 export function writeCsv({ design, report, table = "parts" }: ExportInput): string | null {
-  return report === null ? null : formatCsv(tables[table](design, report));
+  return report === null ? null : formatCsv(tables[table](design, withSolverFields(report)));
 }

@@ -61,7 +61,7 @@ export function writeMermaid(
   for (const edge of visible.edges.values()) {
     const { name = "" } = edge;
     const { strokeStyle, details: conditions } = labelEdge(edge);
-    const calls = hasMetrics ? (index.edges.get(edge.id)?.callsPerSecond ?? 0) : 0;
+    const calls = hasMetrics ? (index.edges.get(edge.id)?.demandPerSecond ?? 0) : 0;
     const details = [conditions, calls > 0 ? formatRate(calls) : ""];
     const text = name + details.join("") === "" ? "" : `|${formatLabel(name, details)}|`;
     lines.push(`  ${ids.get(edge.source)} ${links[strokeStyle]}${text} ${ids.get(edge.target)}`);
@@ -84,7 +84,7 @@ function shapeOf(kind: ComponentKind | undefined): readonly [open: string, close
 }
 
 function formatLoad(design: Design, node: NodeHeadline | undefined): string {
-  if (node === undefined || node.capacityPerSecond === null || node.arrivalsPerSecond === 0) return "";
+  if (node === undefined || node.capacityPerSecond === null || node.demandPerSecond === 0) return "";
   return describeUtilization(design, node);
 }
 

@@ -15,7 +15,7 @@ function analyze(path: string, text = fixture(path)) {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   const nodes = loadsAt(prepared.value, 1).parts;
-  const rates = Object.fromEntries(nodes.map(({ id, arrivalsPerSecond }) => [id, Math.round(arrivalsPerSecond)]));
+  const rates = Object.fromEntries(nodes.map(({ id, demandPerSecond }) => [id, Math.round(demandPerSecond)]));
   const entries = [...design.edges.values()].flatMap((edge) =>
     edge.source === "users" && !edge.drawnOnly ? edge.target : [],
   );

@@ -1,24 +1,23 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { serverDemandOf } from "#src/core/compile/demand.ts";
 import { quotaUtilization } from "#src/core/compile/link/rate-limits.ts";
 import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
+import type { Demand, StationDemand } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { once } from "#src/core/util/once.ts";
 import type { Improvement } from "../availability/outage-reports.ts";
 import { doubledGrowth, growthReport } from "../data/growth-report.ts";
 import { costDigitsOf } from "../display-digits.ts";
-import { billedSolution } from "../node-demands.ts";
 import { instancesInUse } from "../node-reports.ts";
-import { stationResultOf } from "../solved-design.ts";
 import { billingWarnings } from "./billing-warnings.ts";
 import { createVolumePricer, nodeCostItems, pricedCostItem, sumCosts, sumCostsOrZero } from "./cost-items.ts";
 import {
@@ -45,20 +44,19 @@ export interface Costs {
 
 export function costsAt(
   compiled: CompiledDesign,
-  served: Solution,
+  demand: Demand,
   saturationLoads: readonly SaturationPointReport[],
 ): Costs {
-  const solution = billedSolution(compiled, served);
-  const growth = growthReport(compiled, solution, saturationLoads);
+  const growth = growthReport(compiled, demand, saturationLoads);
   const { design } = compiled.resolved;
   const { prices } = design;
   const peakFactor = peakFactorOf(design);
-  const visits = visitsByJourney(compiled, solution);
-  const usageByNode = monthlyUsageByNode(compiled, solution, growth, visits, peakFactor);
+  const visits = visitsByJourney(compiled, demand);
+  const usageByNode = monthlyUsageByNode(compiled, demand, growth, visits, peakFactor);
   const costOfMonth = (node: ResolvedNode, month: MonthlyUsage) => nodeCostItems(prices, node, month);
 
   const listNodeItems = usageByNode.map(({ node, month }) => costOfMonth(node, month));
-  const listEdgeItems = edgeCostItems(compiled, solution, peakFactor);
+  const listEdgeItems = edgeCostItems(compiled, demand, peakFactor);
   const applyVolumePrice = createVolumePricer(prices, [...listNodeItems, ...listEdgeItems].flat());
   const nodeItems = listNodeItems.map((items) => items.map(applyVolumePrice));
   const edgeItems = listEdgeItems.map((items) => items.map(applyVolumePrice));
@@ -69,7 +67,7 @@ export function costsAt(
   const resizedTotal = (multiple: number, grown: GrowthReport): number => {
     const resized = usageByNode.flatMap(({ node, month }) =>
       costOfMonth(node, {
-        ...resizedUsage(node, month, stationResultOf(compiled, solution, node.index), multiple),
+        ...resizedUsage(node, month, serverDemandOf(compiled, demand, node.index), multiple),
         ...billedStorage(node, grown, design),
       }),
     );
@@ -81,7 +79,7 @@ export function costsAt(
     }
     return sumCosts(resized.map(createVolumePricer(prices, resized))) ?? 0;
   };
-  const costByJourney = once(() => journeyCosts(compiled, solution, visits, nodeItems, edgeItems));
+  const { byJourney, idle } = journeyCosts(compiled, demand, visits, nodeItems, edgeItems);
 
   return {
     growth,
@@ -93,17 +91,18 @@ export function costsAt(
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,
       doubledMonthlyTotal: monthlyTotal === null ? null : resizedTotal(2, doubledGrowth(growth)),
-      catchUpMonthlyCost: served.stations.some(({ saturated }) => saturated)
+      catchUpMonthlyCost: demand.stations.some((station) => componentState(station) === "overloaded")
         ? resizedTotal(1, growth) - (monthlyTotal ?? 0)
         : 0,
+      ...(idle > 0 && { idleMonthlyCost: idle }),
       lines,
       ...(warnings.length > 0 && { warnings }),
     },
     ofNode: (index) => sumCostsOrZero(nodeItems[index] ?? []),
     ofEdge: (index) => sumCostsOrZero(edgeItems[index] ?? []),
     ofJourney: (index) => {
-      const monthlyCost = monthlyTotal === null ? null : (costByJourney()[index] ?? 0);
-      const rate = solution.journeys[index]?.offeredPerSecond ?? 0;
+      const monthlyCost = monthlyTotal === null ? null : (byJourney[index] ?? 0);
+      const rate = demand.journeys[index]?.offeredPerSecond ?? 0;
       const millions = (rate * secondsPerMonth) / peakFactor / 1e6;
       return {
         monthlyCost,
@@ -127,14 +126,14 @@ export function costsAt(
 function resizedUsage(
   node: ResolvedNode,
   month: MonthlyUsage,
-  station: StationResult | undefined,
+  station: StationDemand | undefined,
   multiple: number,
 ): MonthlyUsage {
   const instances = station === undefined ? 0 : (instancesInUse(node, station) ?? 0);
-  const { offeredUtilization: busy = 0, arrivalsPerSecond = 0 } = station ?? {};
-  const quotas = (node.quotas ?? []).map((quota) => quotaUtilization(quota, arrivalsPerSecond, busy));
+  const { utilization: busy = 0, demandPerSecond = 0 } = station ?? {};
+  const quotas = (node.quotas ?? []).map((quota) => quotaUtilization(quota, demandPerSecond, busy));
   const needed = instances && countAtTarget(multiple * Math.max(busy, ...quotas) * instances);
-  const canGrow = (node.kind.fixedInstances === undefined || quotas.length > 0) && Number.isFinite(needed);
+  const canGrow = node.kind.fixedInstances === undefined || quotas.length > 0;
   const isScaling = node.serving?.autoscaling !== undefined;
   const scaled = instancesPaidFor(node, (multiple * month.busySeconds) / secondsPerMonth);
   return {
@@ -153,16 +152,17 @@ const paidByWrites: ReadonlySet<PricedResource | null> = new Set(["table-write",
 
 /**
  * Allocates costs to journeys, by journey index. Each item is split by request rate, except that only reads pay for
- * read charges and only writes for write charges. Items with no traffic stay unallocated.
+ * read charges and only writes for write charges. Items with no traffic are idle.
  * @param visits Request rates by node index.
  */
 function journeyCosts(
   { model, callsOfEdge }: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   visits: readonly JourneyRates[],
   nodeItems: readonly (readonly CostLine[])[],
   edgeItems: readonly (readonly CostLine[])[],
-): readonly number[] {
+): { readonly byJourney: readonly number[]; readonly idle: number } {
+  let idle = 0;
   const costs = model.journeyIds.map(() => 0);
   const pays = ({ resource }: CostLine, isWrite: boolean): boolean =>
     !(isWrite ? paidByReads : paidByWrites).has(resource);
@@ -171,7 +171,10 @@ function journeyCosts(
     for (const item of items) {
       const paying = rates.filter(({ isWrite }) => pays(item, isWrite));
       const total = sumBy(paying, ({ perSecond }) => perSecond);
-      if (total <= 0) continue;
+      if (total <= 0) {
+        idle += item.monthlyCost ?? 0;
+        continue;
+      }
       for (const { journey, perSecond } of paying)
         costs[journey] = (costs[journey] ?? 0) + ((item.monthlyCost ?? 0) * perSecond) / total;
     }
@@ -185,9 +188,9 @@ function journeyCosts(
     const rates: JourneyRates = [];
     for (const call of callsOfEdge[edge] ?? []) {
       const routine = calledRoutine(model, call);
-      if (routine !== undefined) addRate(rates, routine, solution.calls[call]?.attemptsPerSecond ?? 0);
+      if (routine !== undefined) addRate(rates, routine, demand.calls[call]?.attemptsPerSecond ?? 0);
     }
     allocate(items, rates);
   });
-  return costs;
+  return { byJourney: costs, idle };
 }

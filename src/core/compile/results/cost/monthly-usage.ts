@@ -1,17 +1,16 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { serverDemandOf } from "#src/core/compile/demand.ts";
 import { newConnectionFraction } from "#src/core/compile/link/connection-setup.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { CallMix } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { edgeCallRate } from "../edge-reports.ts";
-import { instancesInUse } from "../node-reports.ts";
-import { stationResultOf } from "../solved-design.ts";
 import type { BilledUsage } from "./cost-items.ts";
 import { edgeTraffic } from "./traffic-costs.ts";
 
@@ -34,13 +33,13 @@ export function addRate(
 /** Returns each node's read and write rates per journey, by node index. */
 export function visitsByJourney(
   { model, unreachable, resolved }: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
 ): readonly JourneyRates[] {
   const visits = resolved.nodes.map((): JourneyRates => []);
   model.routines.forEach((routine, index) => {
     const ofNode = visits[routine.node];
     if (routine.edge !== null || ofNode === undefined || unreachable.has(index)) return;
-    addRate(ofNode, routine, solution.routines[index]?.visitsPerSecond ?? 0);
+    addRate(ofNode, routine, demand.routines[index]?.visitsPerSecond ?? 0);
   });
   return visits;
 }
@@ -56,14 +55,14 @@ interface NodeMonthlyUsage {
  */
 export function monthlyUsageByNode(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   growth: GrowthReport,
   visits: readonly JourneyRates[],
   peakFactor: number,
 ): readonly NodeMonthlyUsage[] {
   const { resolved, state } = compiled;
   const seconds = secondsPerMonth / peakFactor;
-  const { bytes, records } = inboundRates(compiled, solution);
+  const { bytes, records } = inboundRates(compiled, demand);
   return resolved.nodes.map((node) => {
     // Vendors don't bill the calls that they fail.
     const billedSeconds = state.down.has(node.node.id) ? 0 : seconds * (1 - (state.errorRatio.get(node.node.id) ?? 0));
@@ -72,9 +71,7 @@ export function monthlyUsageByNode(
       for (const { isWrite, perSecond } of visits[node.index] ?? []) if (isWrite === write) sum += perSecond;
       return billedSeconds * sum;
     };
-    const station = stationResultOf(compiled, solution, node.index);
-    const instances = station === undefined ? null : instancesInUse(node, station);
-    const busyServers = (station?.utilization ?? 0) * (instances ?? 0) * (node.serving?.concurrency ?? 0);
+    const busyServers = serverDemandOf(compiled, demand, node.index)?.busyServers ?? 0;
     const inboundBytes = bytes[node.index] ?? null;
     const month = {
       instances: instancesPaidFor(node, busyServers / peakFactor),
@@ -84,7 +81,7 @@ export function monthlyUsageByNode(
       bytes: inboundBytes === null ? null : billedSeconds * inboundBytes,
       connections: sumBy(resolved.incoming[node.index] ?? [], (edge) => {
         const fraction = edge.newConnectionRatio ?? newConnectionFraction(edge);
-        return fraction && fraction * billedSeconds * edgeCallRate(compiled, solution, edge.index);
+        return fraction && fraction * billedSeconds * edgeCallRate(compiled, demand, edge.index);
       }),
       busySeconds: seconds * busyServers,
       ...billedStorage(node, growth, resolved.design),
@@ -106,7 +103,7 @@ function meanCallMix(rates: JourneyRates, records: number, bytes: number): CallM
  */
 function inboundRates(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
 ): Record<"records" | "bytes", readonly (number | null)[]> {
   const { nodes, edges } = compiled.resolved;
   const sums = nodes.map(() => 0);
@@ -114,7 +111,7 @@ function inboundRates(
   const records = nodes.map(() => 0);
   for (const edge of edges) {
     const { index } = edge.target;
-    const { calls, request, response } = edgeTraffic(compiled, solution, edge);
+    const { calls, request, response } = edgeTraffic(compiled, demand, edge);
     records[index] = (records[index] ?? 0) + calls;
     isSized[index] ||= request !== null || response !== null;
     sums[index] = (sums[index] ?? 0) + (request ?? 0) + (response ?? 0);

@@ -6,7 +6,7 @@ import { type ComponentCost, idleMonth, type ResourceUse, trafficOf } from "#src
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import type { PricedResource, Vendor } from "#src/core/design/prices.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { edgeByteRate, edgePayloadRate } from "../edge-reports.ts";
@@ -54,20 +54,20 @@ interface EdgeTraffic {
 }
 
 /** Calls from outside default to the response size in the requirements. */
-export function edgeTraffic(compiled: CompiledDesign, solution: Solution, edge: ResolvedEdge): EdgeTraffic {
+export function edgeTraffic(compiled: CompiledDesign, demand: Demand, edge: ResolvedEdge): EdgeTraffic {
   const { resolved } = compiled;
-  const calls = edgePayloadRate(compiled, solution, edge.index);
+  const calls = edgePayloadRate(compiled, demand, edge.index);
   const sized = sizedEdgeOf(resolved, edge);
   const usual =
     endpointOf(sized.source).location === "outside" ? resolved.design.requirements.responseBytes : undefined;
   const usualResponse = usual === undefined ? null : calls * usual;
   if (!hasSize(sized)) {
-    const forwarded = (direction: "request" | "response") => edgeByteRate(compiled, solution, edge, direction) || null;
+    const forwarded = (direction: "request" | "response") => edgeByteRate(compiled, demand, edge, direction) || null;
     return { calls, request: forwarded("request"), response: forwarded("response") ?? usualResponse };
   }
   // A message or a push to a client carries its data in the request, whatever the journey does.
   const isPush = edge.mode !== "synchronous" || edge.target.kind.role === "source";
-  const reads = isPush ? 0 : edgePayloadRate(compiled, solution, edge.index, "read");
+  const reads = isPush ? 0 : edgePayloadRate(compiled, demand, edge.index, "read");
   const writes = calls - reads;
   const [read, write] = [callBytes(sized, "read"), callBytes(sized, "write")];
   const hasRequest = hasPayload(sized) || sized.requestBytes !== null || writes === 0;
@@ -122,7 +122,7 @@ function transfersOf(resolved: ResolvedDesign, edge: ResolvedEdge): readonly Tra
 /** A self-hosted cluster sends each write to its members in other zones. Managed services include that in their price. */
 function clusterReplicationItems(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   edge: ResolvedEdge,
   seconds: number,
 ): readonly CostLine[] {
@@ -133,7 +133,7 @@ function clusterReplicationItems(
     return [];
   if (kind.deployment(edge.target.rawSettings)?.hosting?.vendor != null) return [];
   const copies = placement.units - Math.ceil(placement.units / placement.zones.length);
-  const bytes = (edgeTraffic(compiled, solution, edge).written ?? 0) * seconds;
+  const bytes = (edgeTraffic(compiled, demand, edge).written ?? 0) * seconds;
   if (copies * bytes === 0) return [];
   const factors = [
     { value: copies, unit: "replicas" },
@@ -146,7 +146,7 @@ function clusterReplicationItems(
 /** Returns monthly data transfer cost items by edge index. The list is empty for a free edge. */
 export function edgeCostItems(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   peakFactor: number,
 ): readonly (readonly CostLine[])[] {
   const { resolved } = compiled;
@@ -154,7 +154,7 @@ export function edgeCostItems(
   return resolved.edges.map((edge) =>
     transfersOf(resolved, edge)
       .flatMap(({ resource, vendor, direction, perCall = 1 }, _, transfers) => {
-        const traffic = edgeTraffic(compiled, solution, edge);
+        const traffic = edgeTraffic(compiled, demand, edge);
         const { calls, request, response } = traffic;
         if (calls === 0) return [];
         const bytes =
@@ -171,6 +171,6 @@ export function edgeCostItems(
         };
         return pricedCostItem(resolved.design.prices, { id: edge.edge.id, of: "edge" }, use, vendor);
       })
-      .concat(clusterReplicationItems(compiled, solution, edge, seconds)),
+      .concat(clusterReplicationItems(compiled, demand, edge, seconds)),
   );
 }

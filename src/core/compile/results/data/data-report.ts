@@ -1,4 +1,5 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { serverDemandOf } from "#src/core/compile/demand.ts";
 import { requiredVolume } from "#src/core/compile/requirement-estimates.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { internalNetworkMs } from "#src/core/compile/resolve/zone-placement.ts";
@@ -6,6 +7,7 @@ import { constantDistribution } from "#src/core/engine/latency/basic-distributio
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { missProbability, quorumsOverlap } from "#src/core/engine/replication/quorum-overlap.ts";
 import { staleProbabilities } from "#src/core/engine/replication/quorum-staleness.ts";
@@ -23,13 +25,13 @@ import { replicaLagsAt, stalenessOffsetsMs } from "./replication-lag.ts";
 import { shardingReports } from "./sharding-reports.ts";
 
 export function dataReport(
-  { compiled, solution }: SolvedDesign,
+  { compiled, demand, solution }: SolvedDesign,
   reports: readonly NodeReport[],
   growth: GrowthReport,
 ): DataReport {
   const { nodes, design } = compiled.resolved;
   const replicas = replicaLagsAt(compiled, solution).map(({ report }) => report);
-  const rates = operationRates(compiled, solution);
+  const rates = operationRates(compiled, demand);
   const sharding = shardingReports({ compiled, solution, nodes: reports, replicas }, rates);
   const quorums = nodes.flatMap((node) => quorumAt(compiled, solution, node) ?? []);
   const stores = storeReports(compiled, solution, replicas, rates);
@@ -41,15 +43,18 @@ export function dataReport(
     replicas,
     quorums,
     journeys: readReports({ compiled, solution, reports, replicas, quorums, rates }),
-    autoscaling: nodes.flatMap((node) => autoscalingAt(compiled, solution, node) ?? []),
+    autoscaling: nodes.flatMap((node) => autoscalingAt(compiled, demand, node) ?? []),
     volume: requiredVolume(design.requirements),
   };
 }
 
 /** Returns only `DataReport.sharding`, which the cards show. */
-export function shardingAt({ compiled, solution }: SolvedDesign, nodes: readonly NodeReport[]): DataReport["sharding"] {
+export function shardingAt(
+  { compiled, demand, solution }: SolvedDesign,
+  nodes: readonly NodeReport[],
+): DataReport["sharding"] {
   const replicas = replicaLagsAt(compiled, solution).map(({ report }) => report);
-  return shardingReports({ compiled, solution, nodes, replicas }, operationRates(compiled, solution));
+  return shardingReports({ compiled, solution, nodes, replicas }, operationRates(compiled, demand));
 }
 
 function quorumAt(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): QuorumReport | null {
@@ -90,15 +95,14 @@ const boundedStaleness: Accuracy = approximation(
   1,
 );
 
-function autoscalingAt(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): AutoscalingReport | null {
+function autoscalingAt(compiled: CompiledDesign, demand: Demand, node: ResolvedNode): AutoscalingReport | null {
   const scaling = node.serving?.autoscaling;
   const index = compiled.stationOfNode[node.index] ?? null;
   const stationScaling = index === null ? undefined : compiled.model.stations[index]?.autoscaling;
-  const station = stationResultOf(compiled, solution, node.index);
+  const station = serverDemandOf(compiled, demand, node.index);
   if (scaling === undefined || stationScaling === undefined || station === undefined) return null;
-  if (!Number.isFinite(station.meanServiceMs)) return null;
   const instances = station.servers / stationScaling.instanceServers;
-  const doubled = 2 * station.arrivalsPerSecond;
+  const doubled = 2 * station.demandPerSecond;
   const after = instancesFor(stationScaling, (doubled * station.meanServiceMs) / 1000);
   const reactionMs = scaling.metricWindowMs + scaling.startUpMs;
   const response = responseToStep({

@@ -29,7 +29,7 @@ export function recoveryReports(
         containersOf(resolved.design.nodes, node).find(({ kind }) => kind === "region")?.id ?? null,
       ]),
   );
-  const receivesTraffic = ({ index }: ResolvedNode) => (reports[index]?.arrivalsPerSecond ?? 0) > 0;
+  const receivesTraffic = ({ index }: ResolvedNode) => (reports[index]?.demandPerSecond ?? 0) > 0;
   const regions = new Set(resolved.nodes.filter(receivesTraffic).map(({ node }) => regionOf.get(node.id) ?? null));
   const activeRegions = [...regions].filter((region) => region !== null);
   const failingRegions = activeRegions.length > 0 ? activeRegions : stores.length > 0 ? [null] : [];
@@ -89,10 +89,10 @@ function inferStrategy(
     return kind.role === "server" && report !== undefined ? [{ ...report, isElsewhere: !inside(node.id) }] : [];
   });
   const elsewhere = servers.filter(({ isElsewhere }) => isElsewhere);
-  const load = sumBy(servers, ({ arrivalsPerSecond }) => arrivalsPerSecond);
+  const load = sumBy(servers, ({ demandPerSecond }) => demandPerSecond);
   const capacity = sumBy(elsewhere, ({ capacityPerSecond }) => capacityPerSecond ?? 0);
   if (elsewhere.length === 0) return "pilot-light";
-  const isServing = elsewhere.some(({ arrivalsPerSecond }) => arrivalsPerSecond > 0);
+  const isServing = elsewhere.some(({ demandPerSecond }) => demandPerSecond > 0);
   return isServing && capacity >= load ? "active-active" : "warm-standby";
 }
 

@@ -5,8 +5,8 @@ import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { recordBytesOf } from "#src/core/component-api/storage-settings.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements, hasWorkingSetInputs } from "#src/core/design/requirements.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
 import {
   daysUntilGrown,
   daysUntilStored,
@@ -29,19 +29,19 @@ export const maxStorageUse = 0.8;
  */
 export function growthReport(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   saturationLoads: readonly SaturationPointReport[],
 ): GrowthReport {
   const { resolved } = compiled;
-  const rates = operationRates(compiled, solution);
+  const rates = operationRates(compiled, demand);
   const { growthPerYear = 0, planningYears = defaultRequirements.planningYears } = resolved.design.requirements;
   const horizonDays = planningYears * daysPerYear;
-  const storedData = resolved.nodes.flatMap((node) => storedDataOf(compiled, solution, rates, node) ?? []);
+  const storedData = resolved.nodes.flatMap((node) => storedDataOf(compiled, demand, rates, node) ?? []);
   const limits = [
     ...storedData.flatMap((store) => limitsOf(store, resolved)),
     ...saturationLoads.flatMap(({ node, load, resource }): readonly GrowthLimitReport[] => {
-      if (resource !== "servers" || solution.load <= 0) return [];
-      const headroomFactor = load / solution.load;
+      if (resource !== "servers" || demand.load <= 0) return [];
+      const headroomFactor = load / demand.load;
       return limitAt(node, "capacity", 1 / headroomFactor, (fraction) =>
         daysUntilGrown(fraction * headroomFactor, growthPerYear),
       );
@@ -91,7 +91,7 @@ interface StoredData {
 
 function storedDataOf(
   compiled: CompiledDesign,
-  solution: Solution,
+  demand: Demand,
   rates: OperationRates,
   node: ResolvedNode,
 ): StoredData | null {
@@ -102,16 +102,13 @@ function storedDataOf(
   const data = primary.kind.data(primary.rawSettings) ?? ownData;
   const { requirements } = resolved.design;
   const payloadBytes =
-    requirements.recordBytes ??
-    meanPayloadBytes(compiled, solution, node) ??
-    meanPayloadBytes(compiled, solution, primary);
+    requirements.recordBytes ?? meanPayloadBytes(compiled, demand, node) ?? meanPayloadBytes(compiled, demand, primary);
   const batchedAt = ({ index }: ResolvedNode): number => (rates.batched[index] ?? 0) / (rates.records[index] || 1);
   const recordBytes =
     recordBytesOf(node.node, ownData, batchedAt(node), payloadBytes) ??
     recordBytesOf(primary.node, data, batchedAt(primary), payloadBytes) ??
     payloadBytes;
-  const recordsPerDay =
-    ownData.replicas * newRecordsPerDay(resolved, rates, solution.load, primary, data.newRecordRatio);
+  const recordsPerDay = ownData.replicas * newRecordsPerDay(resolved, rates, demand.load, primary, data.newRecordRatio);
   const storedBytes = ownData.replicas * (ownData.storedBytes ?? data.storedBytes ?? 0);
   const retentionDays = (ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays) || null;
   const instances = instancesOf(node);
@@ -179,7 +176,7 @@ function newRecordsPerDay(
 }
 
 /** Returns the mean size of a write to a node, or null if no edge sets one. */
-function meanPayloadBytes(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): number | null {
+function meanPayloadBytes(compiled: CompiledDesign, demand: Demand, node: ResolvedNode): number | null {
   let calls = 0;
   let bytes = 0;
   for (const edge of compiled.resolved.incoming[node.index] ?? []) {
@@ -187,7 +184,7 @@ function meanPayloadBytes(compiled: CompiledDesign, solution: Solution, node: Re
       const { records = 1, bytes: forwarded } = calledRoutine(compiled.model, call) ?? {};
       const { request } = forwarded ?? callBytes(edge, "write");
       if (request === 0) continue;
-      const rate = records * (solution.calls[call]?.attemptsPerSecond ?? 0);
+      const rate = records * (demand.calls[call]?.attemptsPerSecond ?? 0);
       calls += rate;
       bytes += rate * request;
     }

@@ -149,7 +149,7 @@ function stationSaturationLoads(
   let lowest = Math.min(...loads);
   for (const [stepIndex, step] of prepared.steps.entries()) {
     for (const station of step.blockingStations) {
-      const dependencies = collectDependencies(prepared, stepIndex);
+      const dependencies = collectDependencies(prepared, [stepIndex]);
       const capacityAt = autoscaledPoolCapacity(
         prepared,
         station,
@@ -184,7 +184,7 @@ function stationSaturationLoads(
  * Returns the effective server count, reduced so that an unevenly loaded resource saturates when its busiest queue
  * does.
  */
-function effectiveServers(station: PreparedModel["model"]["stations"][number]): number {
+export function effectiveServers(station: PreparedModel["model"]["stations"][number]): number {
   const all = sustainedServers(station);
   if (station.queueFractions === null || station.dispatch === "shared-queue") return all;
   const total = sum(station.queueFractions);
@@ -283,9 +283,9 @@ interface StepDependencies {
   readonly blockingStations: ReadonlySet<number>;
 }
 
-/** Returns a solver step, its transitive dependencies, and the resources that they use. */
-function collectDependencies(prepared: PreparedModel, stepIndex: number): StepDependencies {
-  const needed = reachableFrom([stepIndex], (index) => prepared.steps[index]?.dependencies);
+/** Returns solver steps, their transitive dependencies, and the resources that they use. */
+export function collectDependencies(prepared: PreparedModel, roots: readonly number[]): StepDependencies {
+  const needed = reachableFrom(roots, (index) => prepared.steps[index]?.dependencies);
   const steps = [...needed].sort((a, b) => a - b).flatMap((index) => prepared.steps[index] ?? []);
   const blockingStations = new Set(steps.flatMap((step) => step.blockingStations));
   const nonBlockingStations = new Set(steps.flatMap((step) => step.nonBlockingStations));

@@ -1,0 +1,171 @@
+import { callsOf, forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
+import { consumerOf } from "#src/core/engine/flow/redelivery.ts";
+import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
+import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import { exceedsTarget, rounding } from "#src/core/engine/sizing/sizing-policy.ts";
+import { componentState } from "#src/core/results/component-state.ts";
+import type { SolverNode } from "#src/core/results/solver-report.ts";
+import { mapValues, maxBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { once } from "#src/core/util/once.ts";
+import { required } from "#src/core/util/required.ts";
+import { isShaper } from "./edge-reports.ts";
+import type { DemandMetrics } from "./node-demands.ts";
+import { limitDemandOf } from "./rate-limit-report.ts";
+import type { SolvedDesign } from "./solved-design.ts";
+
+export type NodeState = Pick<
+  SolverNode,
+  "state" | "blockedBy" | "exceedsRateLimit" | "failsMessages" | "blocksCallers"
+>;
+
+/** The relative error of a rate in a congested solution. */
+const solverError = 1e-6;
+
+/** Decides which nodes cause an overload and which only wait for one, by node index. */
+export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics[]): readonly NodeState[] {
+  const { compiled, demand, solution } = solved;
+  const { model } = compiled;
+  const nodesOf = (stations: readonly number[]) => new Set(stations.map((index) => model.stations[index]?.node));
+  const isDown = (node: number): boolean => compiled.state.down.has(model.nodeIds[node] ?? "");
+  const exceedsLimit = (node: number): boolean => {
+    const utilization = limitDemandOf(compiled, demand, node)?.utilization ?? 0;
+    return componentState({ utilization, limitBasis: "quota" }) === "overloaded";
+  };
+
+  const queues = [...model.stations.keys()].filter((station) => !isShaper(compiled, station));
+  const full = queues.filter((station) => fallsBehind(solved, station));
+  const awaited = awaitedStations(model, new Set(full));
+  const shortEdges = queues.filter((index) => model.stations[index]?.edge !== null && lacksCapacity(solved, index));
+  const ownCauses = nodesOf([...shortEdges, ...full.filter((station) => !awaited.has(station))]);
+  const fullNodes = nodesOf(full);
+  const failedDeliveries = findFailedDeliveries(model, solution, (node) => isDown(node) || exceedsLimit(node));
+  const waits = new Map([...failedDeliveries, ...findWaits(solved, awaited, new Set(full))]);
+  const failingMessages = new Set(failedDeliveries.map(([, cause]) => cause));
+
+  const factsOf = (node: number) => {
+    const { demandUtilization, demandPerSecond, limitBasis } = required(demands[node], "node");
+    const station = compiled.stationOfNode[node] ?? -1;
+    return {
+      utilization: demandUtilization,
+      limitBasis,
+      // A fallback has no demand, but gets traffic during an overload.
+      hasTraffic: demandPerSecond > 0 || (solution.stations[station]?.arrivalsPerSecond ?? 0) > 0,
+      isDown: isDown(node),
+      isSelfLimiting: demand.stations[station]?.isSelfLimiting === true,
+      fallsBehind: ownCauses.has(node) || failingMessages.has(node),
+    };
+  };
+  // A node that's overloaded by its own demand is a cause, even if it also waits.
+  for (const node of waits.keys())
+    if (isDown(node) || componentState(factsOf(node)) === "overloaded") waits.delete(node);
+  const blockers = rootCauses(waits);
+  const blocking = new Set(blockers.values());
+  return demands.map((_, node) => {
+    const facts = factsOf(node);
+    const blockedBy = model.nodeIds[blockers.get(node) ?? -1];
+    const isBehind = facts.fallsBehind || fullNodes.has(node) || blocking.has(node);
+    return {
+      state: componentState({ ...facts, isBlocked: blockedBy !== undefined, fallsBehind: isBehind }),
+      ...(blockedBy !== undefined && { blockedBy }),
+      ...(blocking.has(node) && { blocksCallers: true }),
+      ...(exceedsLimit(node) && { exceedsRateLimit: true }),
+      ...(exceedsLimit(node) && failingMessages.has(node) && { failsMessages: true }),
+    };
+  });
+}
+
+function lacksCapacity({ demand }: SolvedDesign, station: number): boolean {
+  return componentState(required(demand.stations[station], "station")) === "overloaded";
+}
+
+/** Whether a station gets more than it can serve with today's capacity, so that its queue grows or overflows. */
+function fallsBehind({ solution }: SolvedDesign, station: number): boolean {
+  const { saturated, arrivalsPerSecond, capacityPerSecond } = required(solution.stations[station], "station");
+  return saturated || arrivalsPerSecond > capacityPerSecond * (1 + solverError);
+}
+
+type Wait = readonly [node: number, cause: number];
+
+/** Pairs each consumer with the rejecting nodes whose failures reach its broker. */
+function findFailedDeliveries(
+  model: AnalysisModel,
+  { routines }: Solution,
+  rejects: (node: number) => boolean,
+): readonly Wait[] {
+  const fails = (routine: number): boolean => (routines[routine]?.failureRatio ?? 0) > rounding;
+  const nodeOf = (routine: number): number => model.routines[routine]?.node ?? -1;
+  const graph = once(() => buildRoutineGraph(model));
+  return model.calls.flatMap(({ delivery, routine }, call) => {
+    if (delivery === undefined || !fails(routine) || routines[routine]?.visitsPerSecond === 0) return [];
+    const consumer = consumerOf(model, call);
+    const failing = reachableFrom([consumer], (caller) => graph().syncCallees[caller]?.filter(fails));
+    const causes = [...failing].map(nodeOf).filter(rejects);
+    return causes.map((cause): Wait => [nodeOf(consumer), cause]);
+  });
+}
+
+/** Pairs each node whose threads or connections run out with the node that they wait for, if that one is at fault. */
+function findWaits(
+  solved: SolvedDesign,
+  awaited: ReadonlyMap<number, readonly number[]>,
+  full: ReadonlySet<number>,
+): readonly Wait[] {
+  const { compiled, demand, loadIndependent } = solved;
+  const nodeOf = (station: number): number => compiled.model.stations[station]?.node ?? -1;
+  const utilizationOf = (station: number): number => demand.stations[station]?.utilization ?? 0;
+  return [...awaited].flatMap(([station, all]): readonly Wait[] => {
+    const node = nodeOf(station);
+    const others = all.filter((other) => nodeOf(other) !== node);
+    const short = others.filter((other) => full.has(other) || lacksCapacity(solved, other));
+    const worst = maxBy(short, utilizationOf);
+    if (worst !== undefined) return [[node, nodeOf(worst)]];
+    // A dependency's queue can use up its caller's threads before the dependency itself saturates.
+    const mayQueue = others.some((other) => exceedsTarget(utilizationOf(other)));
+    const cause = mayQueue ? loadIndependent.waitsFor.get(node)?.node : undefined;
+    return cause === undefined ? [] : [[node, cause]];
+  });
+}
+
+/** Follows each wait to the node at its end. Nodes that wait for each other are all causes. */
+function rootCauses(waits: ReadonlyMap<number, number>): ReadonlyMap<number, number> {
+  const causes = new Map<number, number>();
+  for (const node of waits.keys()) {
+    const seen = new Set<number>();
+    let cause = node;
+    while (!seen.has(cause)) {
+      seen.add(cause);
+      cause = waits.get(cause) ?? cause;
+    }
+    if (cause !== node) causes.set(node, cause);
+  }
+  return causes;
+}
+
+/** For each of these stations that blocks on calls, lists the stations that a request uses while it's blocked. */
+function awaitedStations(model: AnalysisModel, stations: ReadonlySet<number>): ReadonlyMap<number, readonly number[]> {
+  const bodies = new Map<number, Set<Program>>();
+  if (stations.size === 0) return new Map();
+  for (const { program } of model.routines) {
+    forEachStep(program, (step) => {
+      if (step.op === "hold" && stations.has(step.station))
+        bodies.set(step.station, (bodies.get(step.station) ?? new Set<Program>()).add(step.body));
+    });
+  }
+  const stationsIn = (programs: Set<Program>): readonly number[] => {
+    const found = new Set<number>();
+    for (const program of programs) {
+      forEachStep(program, (step) => {
+        if (usesStation(step)) found.add(step.station);
+        for (const { call, isSync } of callsOf(step)) {
+          const callee = calledRoutine(model, call);
+          if (isSync && callee !== undefined) programs.add(callee.program);
+        }
+      });
+    }
+    return [...found];
+  };
+  return mapValues(bodies, stationsIn);
+}
