@@ -2,8 +2,10 @@ import { gatewayTimeoutRule } from "#src/core/component-api/gateway-timeout.ts";
 import { fails, failsConstantly, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import { limitedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
 import { proxyRules } from "#src/core/component-api/rules/proxy/proxy-rules.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
@@ -58,6 +60,7 @@ const rejectionThreshold = 0.001;
 
 const rateLimit: FailureRule<ApiGatewaySettings> = {
   id: "gateway.rate-limit",
+  reads: "today",
   title: "Rate limit rejects legitimate traffic",
   waitsForReview: false,
   firesWhen: "The rate limit rejects more than 0.1% of the expected traffic.",
@@ -65,21 +68,22 @@ const rateLimit: FailureRule<ApiGatewaySettings> = {
   supersedes: ["node.rejects", "node.near-rate-limit"],
   check({ node }) {
     const limit = node.metrics.rateLimit;
-    if (limit === null || limit.rejectedPerSecond <= rejectionThreshold * limit.askedPerSecond) return null;
-    const shareRejected = limit.rejectedPerSecond / limit.askedPerSecond;
+    const shareRejected = limitedFractionOf(node.metrics);
+    if (limit === null || shareRejected <= rejectionThreshold) return null;
+    const { demandPerSecond } = node.metrics;
     return {
-      title: `${node.name} rate-limits legitimate traffic`,
+      title: `${node.name} ${isOverloaded(node.metrics) ? "is overloaded and " : ""}rate-limits legitimate traffic`,
       budgetImpact: failsConstantly(shareRejected),
       evidence: {
-        askedPerSecond: limit.askedPerSecond,
+        askedPerSecond: demandPerSecond,
         limitPerSecond: limit.ratePerSecond,
-        rejectedPerSecond: limit.rejectedPerSecond,
+        rejectedPerSecond: shareRejected * demandPerSecond,
         shareRejected,
       },
-      impact: `${formatRateOf(limit.askedPerSecond)} arrive, including bursts, and the limit is ${formatRateOf(limit.ratePerSecond)}, so ${formatPercent(shareRejected)} are rejected.`,
+      impact: `${formatRateOf(demandPerSecond)} arrive, including bursts, and the limit is ${formatRateOf(limit.ratePerSecond)}, so ${formatPercent(shareRejected)} are rejected.`,
       detection: `${node.name} returns HTTP 429 for more than ${formatPercent(rejectionThreshold)} of requests.`,
       response: "Raise the limit for known clients.",
-      prevention: `Raise the limit above ${formatRateOf(limit.askedPerSecond / utilizationTarget)}, or allow a larger burst.`,
+      prevention: `Raise the limit above ${formatRateOf(demandPerSecond / utilizationTarget)}, or allow a larger burst.`,
       ...node.quotaRemedy,
     };
   },
@@ -90,6 +94,7 @@ const minHeadroom = 2;
 
 const bottleneck: FailureRule<ApiGatewaySettings> = {
   id: "gateway.bottleneck",
+  reads: "today",
   title: "Gateway is the bottleneck",
   firesWhen: "The gateway has less headroom than all of its targets and saturates below twice the current load.",
   source: "Newman 2021, Building Microservices, ch. 5: what a gateway should not do.",
@@ -109,7 +114,7 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
     const { instances, instancesRecommended = 0 } = node.metrics;
     const unblocking =
       Math.floor(((instances ?? 1) * Math.min(minHeadroom, nextBottleneck.headroom)) / gatewayHeadroom) + 1;
-    const isRateLimited = (node.metrics.rateLimit?.utilization ?? 0) > node.metrics.unclippedUtilization;
+    const isRateLimited = node.metrics.limitBasis !== undefined;
     return {
       title: `${node.name} saturates before its downstream services`,
       budgetImpact: fails(minutesAboveLoad(gatewayHeadroom)),

@@ -14,6 +14,7 @@ const source = "PgBouncer, pgbouncer.ini(5): pool_mode and max_client_conn.";
 
 const sessionPoolExceeded: FailureRule<PoolerSettings> = {
   id: "pooler.session-pool-exceeded",
+  reads: "today",
   title: "Client pools exceed a session pool",
   waitsForReview: false,
   firesWhen: "The pooler is in session mode, and its clients' pools together are larger than its own.",
@@ -47,6 +48,7 @@ const sessionPoolExceeded: FailureRule<PoolerSettings> = {
 
 const clientLimitExceeded: FailureRule<PoolerSettings> = {
   id: "pooler.client-limit-exceeded",
+  reads: "today",
   title: "Client pools exceed a pooler's client limit",
   firesWhen: "The clients' pools together exceed the max client connections of all instances.",
   source,

@@ -34,14 +34,14 @@ export const tlsOverloadRule: FailureRule<LoadBalancerSettings> = {
     // A layer 4 load balancer doesn't terminate TLS.
     if (settings.layer === "layer-4") return null;
     if (settings.newConnectionRatio === null) return { needs: ["newConnectionRatio"] };
-    const handshakesPerSecond = node.metrics.arrivalsPerSecond * settings.newConnectionRatio;
+    const handshakesPerSecond = node.metrics.demandPerSecond * settings.newConnectionRatio;
     const cores = settings.instances * settings.concurrency;
     const handshakeUtilization = (handshakesPerSecond * settings.handshakeMs) / 1000 / cores;
     if (handshakeUtilization <= maxHandshakeUtilization) return null;
     return {
       title: `TLS handshakes use ${formatPercent(handshakeUtilization)} of the CPU on ${node.name}`,
       budgetImpact: {
-        lost: handshakeUtilization > 1 ? 1 - 1 / handshakeUtilization : 1,
+        lost: Math.max(0, 1 - 1 / handshakeUtilization) || 1,
         minutesPerYear: minutesAboveLoad(1 / handshakeUtilization),
       },
       evidence: {

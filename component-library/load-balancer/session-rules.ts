@@ -22,7 +22,7 @@ export const stickySessionLossRule = checklistRule<LoadBalancerSettings>({
     const targets = targetsOf(node);
     if (!settings.stickySessions || instances === 0) return null;
     const sessionFraction = 1 / instances;
-    const { arrivalsPerSecond } = node.metrics;
+    const { demandPerSecond } = node.metrics;
     const targetMtbfHours = targets.map(({ to }) => Number(to.settings["mtbfHours"]) / instancesOf(to));
     const combinedMtbfHours = 1 / sumBy(targetMtbfHours, (hours) => 1 / hours);
     return {
@@ -33,10 +33,10 @@ export const stickySessionLossRule = checklistRule<LoadBalancerSettings>({
       evidence: {
         shareOfSessionsLost: sessionFraction,
         instances,
-        requestsConcernedPerSecond: arrivalsPerSecond * sessionFraction,
+        requestsConcernedPerSecond: demandPerSecond * sessionFraction,
         hoursBetweenFailures: combinedMtbfHours,
       },
-      impact: `Each of the ${instances} instances stores ${formatPercent(sessionFraction)} of the sessions (${formatRateOf(arrivalsPerSecond * sessionFraction)}). A crash or deployment ends those sessions.`,
+      impact: `Each of the ${instances} instances stores ${formatPercent(sessionFraction)} of the sessions (${formatRateOf(demandPerSecond * sessionFraction)}). A crash or deployment ends those sessions.`,
       detection: "Logins exceed 2× their usual rate after an instance stops.",
       response: "Have users sign in again. The sessions can't be recovered.",
       prevention: "Store sessions in a shared store or a signed cookie, and drain instances before a deployment.",
@@ -62,7 +62,7 @@ export const sessionAffinityRule: FailureRule<LoadBalancerSettings> = {
     const autoscalingTargets = targetsOf(node).filter(({ to }) => maxInstancesOf(to) > instancesOf(to));
     if (settings.sessionState === "shared" || (instances < 2 && autoscalingTargets.length === 0)) return null;
     if (settings.sessionState === "not-stated") return { needs: ["sessionState"] };
-    const { arrivalsPerSecond } = node.metrics;
+    const { demandPerSecond } = node.metrics;
     const fix = nodeFix("Move sessions to a shared store", node, { sessionState: "shared" });
     if (isSticky) {
       const [first] = autoscalingTargets;
@@ -71,8 +71,8 @@ export const sessionAffinityRule: FailureRule<LoadBalancerSettings> = {
         title: `Scaling out behind ${node.name} doesn't relieve saturated instances`,
         nodes: autoscalingTargets.map(({ to }) => to),
         budgetImpact: degrades(scaleOutsPerYear * sessionMinutes),
-        evidence: { instances, instancesAtMost: maxInstancesOf(first.to), requestsPinnedPerSecond: arrivalsPerSecond },
-        impact: `${formatRateOf(arrivalsPerSecond)} stay pinned to the instances that store their sessions. ${first.to.name} can scale to ${formatCount(maxInstancesOf(first.to))} instances, but new instances get only new users.`,
+        evidence: { instances, instancesAtMost: maxInstancesOf(first.to), requestsPinnedPerSecond: demandPerSecond },
+        impact: `${formatRateOf(demandPerSecond)} stay pinned to the instances that store their sessions. ${first.to.name} can scale to ${formatCount(maxInstancesOf(first.to))} instances, but new instances get only new users.`,
         detection: `Some instances of ${first.to.name} exceed 80% utilization while others are idle.`,
         response: "Adjust weights to send new users only to the new instances until the others have headroom.",
         prevention: "Store sessions in a shared store or a signed cookie, so that any instance can serve any user.",
@@ -86,10 +86,10 @@ export const sessionAffinityRule: FailureRule<LoadBalancerSettings> = {
       budgetImpact: failsConstantly(sessionMissRatio),
       evidence: {
         shareWithoutSession: sessionMissRatio,
-        requestsWithoutSessionPerSecond: arrivalsPerSecond * sessionMissRatio,
+        requestsWithoutSessionPerSecond: demandPerSecond * sessionMissRatio,
         instances,
       },
-      impact: `A session is stored on one of ${formatCount(instances)} instances, but requests go to any of them. ${formatPercent(sessionMissRatio)} of requests that need a session (up to ${formatRateOf(arrivalsPerSecond * sessionMissRatio)}) don't find it.`,
+      impact: `A session is stored on one of ${formatCount(instances)} instances, but requests go to any of them. ${formatPercent(sessionMissRatio)} of requests that need a session (up to ${formatRateOf(demandPerSecond * sessionMissRatio)}) don't find it.`,
       detection: "Users are prompted to sign in again within a minute.",
       response: "Enable sticky sessions until sessions move to a shared store.",
       prevention:

@@ -37,7 +37,7 @@ export const shallowHealthCheckRule = checklistRule<LoadBalancerSettings>({
     if (checksDependencies(settings) || instances === 0) return null;
     // Passive ejection removes an instance whose requests time out.
     if (settings.ejectAfterFailures > 0) return null;
-    const perInstance = node.metrics.arrivalsPerSecond / instances;
+    const perInstance = node.metrics.demandPerSecond / instances;
     const detectionMs = detectionMsOf(settings);
     const mtbfHours = minOf(targetsOf(node), ({ to }) => Number(to.settings["mtbfHours"]));
     return {
@@ -66,12 +66,13 @@ const unevenFactor = 1.2;
 
 export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
   id: "load-balancer.uneven",
+  reads: "today",
   title: "Load is uneven across targets",
   firesWhen: "Among copies of the same type, the busiest is more than 20% above the mean and above 50% utilization.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 20: load balancing in the datacenter.",
   supersedes: ["node.above-safe-line"],
   check({ node, settings }) {
-    const hottest = maxBy(targetsOf(node), (item) => item.to.metrics.offeredUtilization);
+    const hottest = maxBy(targetsOf(node), (item) => item.to.metrics.demandUtilization);
     const loads = targetsOf(node)
       .filter(({ copyGroup }) => copyGroup === hottest?.copyGroup)
       .map(({ to }) => ({

@@ -23,6 +23,7 @@ import { deriveSpanner, spannerOf } from "./spanner.ts";
 
 const missingIndexRule: FailureRule<RelationalDatabaseSettings> = {
   id: "database.unfit-index",
+  reads: "today",
   title: "Missing index type",
   firesWhen:
     "The database gets range, non-leading column, full-text, or spatial queries but has no index of the required type.",
@@ -36,7 +37,7 @@ const missingIndexRule: FailureRule<RelationalDatabaseSettings> = {
     const indexNames = missingIndexes.map(({ index }) => index).join(" and ");
     return {
       title: `${name} has no index for ${missingIndexes.map(({ queryType }) => queryType).join(" and ")} queries`,
-      budgetImpact: fails(minutesAboveLoad(1 / metrics.offeredUtilization)),
+      budgetImpact: fails(minutesAboveLoad(1 / metrics.demandUtilization)),
       evidence: { shareOfReads, scansPerSecond, utilization },
       impact: `${formatRateOf(scansPerSecond, "reads")} scan a whole table, and each costs ${formatMultiple(settings.scanWork)} an indexed read. These scans require ${formatPercent(utilization)} of the capacity of ${name}.`,
       detection: "Query plans show full table scans on indexed tables.",

@@ -2,6 +2,7 @@ import { degrades, minutesPerAverageYear } from "#src/core/component-api/rules/f
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { requestFractionsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes, formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
@@ -14,6 +15,7 @@ const minutesToAddMemory = 1440;
 
 export const indexLag: FailureRule<SearchIndexSettings> = {
   id: "search.index-lag",
+  reads: "today",
   title: "Indexing lag",
   firesWhen: "The time from receiving a message to the next index refresh exceeds the freshness target.",
   source: "Elastic, Elasticsearch guide: near real-time search.",
@@ -23,7 +25,7 @@ export const indexLag: FailureRule<SearchIndexSettings> = {
     if (freshnessTargetMs === null) return { needs: ["freshnessTargetMs"] };
     const consumers = node.callers.map(({ from }) => from).filter(({ metrics }) => metrics.backlog !== null);
     const indexingStages = [node, ...consumers];
-    const saturatedStage = indexingStages.find(({ metrics }) => metrics.saturated);
+    const saturatedStage = indexingStages.find(({ metrics }) => isOverloadedOrBlocked(metrics));
     const lagMs =
       saturatedStage === undefined ? refreshMs + meanLatencyMs(node) + maxOf(consumers, meanLatencyMs, 0) : null;
     if (lagMs !== null && lagMs <= freshnessTargetMs) return null;
@@ -40,7 +42,7 @@ export const indexLag: FailureRule<SearchIndexSettings> = {
       impact:
         saturatedStage === undefined
           ? `A new document is searchable after ${formatDurationMs(lagMs)} on average, including ${formatDurationMs(refreshMs)} for the refresh. The target is ${formatDurationMs(freshnessTargetMs)}.`
-          : `${saturatedStage.name} is overloaded, so indexing lag grows without limit. The target is ${formatDurationMs(freshnessTargetMs)}.`,
+          : `${saturatedStage.name} is ${saturatedStage.metrics.state}, so indexing lag grows without limit. The target is ${formatDurationMs(freshnessTargetMs)}.`,
       detection: `A canary document, written every minute, isn't searchable within ${formatDurationMs(freshnessTargetMs)}.`,
       response: "Defer low-priority documents, and index the newest first.",
       prevention: "Add consumers, use bulk indexing, or refresh more often if the query load allows.",

@@ -3,6 +3,7 @@ import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts"
 import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
 import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatUtilization } from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/precision.ts";
 import type { SearchIndexSettings } from "./settings.ts";
@@ -15,13 +16,14 @@ const expensiveQueryMinutesPerYear = 60;
 
 export const queryOfDeath: FailureRule<SearchIndexSettings> = {
   id: "search.query-of-death",
+  reads: "spare-capacity",
   title: "Query of death",
   firesWhen:
     "The query timeout is missing, or so long that 0.1% of queries running to the timeout would saturate the index.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: queries of death.",
   check({ node, settings }) {
-    const { demandUtilization, saturated } = node.metrics;
-    if (saturated || demandUtilization >= 1 || demandUtilization === 0) return null;
+    const { demandUtilization } = node.metrics;
+    if (saturates(demandUtilization) || demandUtilization === 0) return null;
     const { queryTimeoutMs } = settings;
     if (queryTimeoutMs === null && !node.isSet("queryTimeoutMs")) return { needs: ["queryTimeoutMs"] };
     // Finds the query cost factor that saturates the index: ρ · (1 − f + f · factor) = 1, where ρ is the utilization
@@ -55,6 +57,7 @@ const imbalanceThreshold = 1.2;
 
 export const shardImbalance: FailureRule<SearchIndexSettings> = {
   id: "search.shard-imbalance",
+  reads: "today",
   title: "Hot search node",
   firesWhen: "The busiest node is more than 20% above the mean load and above 50% utilization.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM 56): selective replication of hot items.",

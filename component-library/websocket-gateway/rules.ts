@@ -1,12 +1,13 @@
 import { fails, failsConstantly, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import type { WebsocketGatewaySettings } from "./settings.ts";
 
 const connectionLimit: FailureRule<WebsocketGatewaySettings> = {
   id: "websocket.connection-limit",
+  reads: "today",
   title: "Gateway connection limit",
   waitsForReview: false,
   firesWhen: "The load implies more than 70% of the connections that the instances can keep open.",
@@ -15,11 +16,13 @@ const connectionLimit: FailureRule<WebsocketGatewaySettings> = {
   check({ node, settings: { messagesPerConnectionPerSecond } }) {
     const { name, metrics } = node;
     if (messagesPerConnectionPerSecond === null) return { needs: ["messagesPerConnectionPerSecond"] };
-    if (metrics.rateLimit === null || metrics.rateLimit.utilization <= utilizationTarget) return null;
-    const { askedPerSecond, ratePerSecond, utilization } = metrics.rateLimit;
-    const connections = Math.round(askedPerSecond / messagesPerConnectionPerSecond);
+    if (metrics.rateLimit === null) return null;
+    const { ratePerSecond } = metrics.rateLimit;
+    const utilization = metrics.demandPerSecond / ratePerSecond;
+    if (!exceedsTarget(utilization)) return null;
+    const connections = Math.round(metrics.demandPerSecond / messagesPerConnectionPerSecond);
     const maxConnections = Math.round(ratePerSecond / messagesPerConnectionPerSecond);
-    const isExceeded = utilization > 1;
+    const isExceeded = connections > maxConnections;
     const rejected = isExceeded ? ` ${formatPercent(1 - 1 / utilization)} of the clients can't connect.` : "";
     return {
       title: `${name} ${isExceeded ? "exceeds" : "is near"} its connection limit`,

@@ -138,7 +138,7 @@ export function formatDetails(
   if (questions.length > 0) lines.push("", ...questions);
   const guesses = formatGuesses(analyzeGuesses(state, report), Number.POSITIVE_INFINITY, "");
   if (guesses.length > 0) lines.push("", ...guesses);
-  lines.push(...formatFindingLines(report.risks));
+  lines.push(...formatFindingLines(report));
   if (state.whatIfEffects.length > 0) lines.push(...formatRiskChangeLines(state));
   const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
   if (accepted.length > 0)

@@ -1,14 +1,17 @@
-import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { listedRisks, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
+import { describeNoRisks, riskListNote } from "#src/core/risks/risk-notes.ts";
 
 /** Formats every risk by section, for `analyze --all`. */
-export function formatFindingLines(findings: readonly Risk[]): readonly string[] {
-  const risks = listedRisks(findings);
-  const hints = openHints(findings).map(({ title, impact }) => `Hint: ${title}. ${impact}`);
+export function formatFindingLines(report: AnalysisReport): readonly string[] {
+  const risks = listedRisks(report.risks);
+  const hints = openHints(report.risks).map(({ title, impact }) => `Hint: ${title}. ${impact}`);
   return [
     "",
-    risks.length === 0 ? "No open risks." : `${formatRiskCount(risks.length)}.`,
+    risks.length === 0
+      ? describeNoRisks(report)
+      : `${formatRiskCount(risks.length)}. ${riskListNote(report)}`.trimEnd(),
     ...riskSections(risks).flatMap(({ title, entries, note }) => {
       const lines = entries.flatMap(formatEntry);
       return lines.length === 0 ? [] : ["", `${title} (${entries.length})`, ...lines, ...(note === null ? [] : [note])];

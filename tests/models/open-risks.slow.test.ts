@@ -70,7 +70,7 @@ function expectAgreement({ design, analysis, report, risks: open }: ReturnType<t
   expect(onCards.length).toBe(open.filter(({ nodes }) => nodes.length > 0).length);
   for (const risk of open) expect(summarizeRisk(risk)).toMatch(/^(?!.*(–|NaN|undefined)).{10,}$/);
 
-  const printed = formatFindingLines(report.risks);
+  const printed = formatFindingLines(report);
   expect(Number.parseInt(printed[1] ?? "", 10) || 0).toBe(risks.length);
   expect(printed.filter((line) => /^(critical|high|medium|low): /.test(line))).toHaveLength(risks.length);
   expect(JSON.stringify(findingAppendix({ report })).match(/"(Critical|High|Medium|Low): /g) ?? []).toHaveLength(

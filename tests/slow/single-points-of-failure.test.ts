@@ -15,6 +15,7 @@ import { once } from "#src/core/util/once.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
+import { addedHarmPerSecond, offeredRateOf } from "#src/core/what-if/outcome-change.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { findingAppendix } from "#src/io/report/sections/findings.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -90,7 +91,7 @@ describe.each(cases)("single points of failure in $id", ({ open }) => {
   it("are the same in the risks, the outage report, the CLI, and the report's appendix", () => {
     const { report, dependencies, singlePoints } = analyzed();
     expect(dependencies.map(({ at }) => at[0]).sort()).toEqual(report.outages.singlePoints.toSorted());
-    for (const view of [formatFindingLines(report.risks), findingAppendix({ report })]) {
+    for (const view of [formatFindingLines(report), findingAppendix({ report })]) {
       const text = JSON.stringify(view);
       const count =
         /(\d+) single points of failure in total/.exec(text) ?? /Single points of failure \((\d+)\)/.exec(text);
@@ -104,8 +105,11 @@ describe.each(cases)("single points of failure in $id", ({ open }) => {
     const result = whatIf(analysis, catalog, { load: lowLoad, among: ({ isLeast }) => isLeast });
     const mismatches = result.consequences.flatMap(({ loss: { target }, journeys }) =>
       report.journeys.flatMap(({ id }) => {
-        const { failedPerSecond = 0, offeredPerSecond = 1 } = journeys.find((journey) => journey.id === id) ?? {};
-        const [listed, computed] = [listedErrorRate(target, id), failedPerSecond / offeredPerSecond];
+        const impact = journeys.find((journey) => journey.id === id);
+        const [listed, computed] = [
+          listedErrorRate(target, id),
+          impact ? addedHarmPerSecond(impact) / offeredRateOf(impact.after) : 0,
+        ];
         return Math.abs(listed - computed) <= minErrorRate ? [] : `${target}, ${id}: ${listed}, what-if ${computed}`;
       }),
     );

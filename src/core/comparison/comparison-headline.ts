@@ -97,8 +97,8 @@ function findDisconnectedNames(before: ComparedVersion, after: ComparedVersion):
 
 /** Returns the IDs of the components that are still in the design but lost all their traffic. */
 export function findIdledNodes(before: ComparedVersion, { design, report }: ComparedVersion): readonly string[] {
-  const hadTraffic = (before.report?.nodes ?? []).flatMap((node) => (node.arrivalsPerSecond > 0 ? node.id : []));
-  return hadTraffic.filter((id) => design.nodes.has(id) && !itemById(report?.nodes ?? [], id)?.arrivalsPerSecond);
+  const hadTraffic = (before.report?.nodes ?? []).flatMap((node) => (node.demandPerSecond > 0 ? node.id : []));
+  return hadTraffic.filter((id) => design.nodes.has(id) && !itemById(report?.nodes ?? [], id)?.demandPerSecond);
 }
 
 const withNoun = (rate: string): string => rate.replace("/", `${UNIT_SPACE}req/`);

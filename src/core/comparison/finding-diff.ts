@@ -1,12 +1,14 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import { severityLimits } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, journeySources } from "#src/core/design/queries.ts";
+import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
+import { isOverloadedOrBlocked, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { isRestatedBy, risksMissingFrom } from "#src/core/risks/diff-risks.ts";
+import { onTimeRatioOf } from "#src/core/risks/exceeded-limit.ts";
 import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { confirmedRisks, openRisks } from "#src/core/risks/open-risks.ts";
 import { groupByIssue, mergeIssue, significantRisks } from "#src/core/risks/rank-findings.ts";
@@ -166,7 +168,7 @@ export function summarizeFindingDiff({ came: added, went: resolved, masked, unch
 }
 
 /**
- * Returns the IDs of nodes that are down, flushed, or saturated, get no traffic, or serve only journeys that always
+ * Returns the IDs of nodes that are down, flushed, or overloaded, get no traffic, or serve only journeys that always
  * fail.
  */
 function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): ReadonlySet<string> {
@@ -174,21 +176,20 @@ function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): Re
     ({ type, amount }) => type === "cold" || (type === "down" && amount === undefined),
   );
   const nodesOnWorkingJourneys = new Set(
-    report.journeys.flatMap((journey) => (steadySuccessRatio(journey) > 0 ? journeyNodeIds(journey) : [])),
+    report.journeys.flatMap((journey) => (isJourneyDown(journey) ? [] : journeyNodeIds(journey))),
   );
   const sources = new Set(journeySources(design));
-  const nodesOnFailedJourneys = findReachableNodes(
-    design,
-    report.journeys.filter((journey) => steadySuccessRatio(journey) === 0),
-  );
+  const nodesOnFailedJourneys = findReachableNodes(design, report.journeys.filter(isJourneyDown));
   return new Set([
     ...disruptions.flatMap((effect) => affectedNodeIds(design, effect)),
-    ...report.nodes.flatMap(({ id, saturated, arrivalsPerSecond }) =>
-      saturated || (arrivalsPerSecond === 0 && !sources.has(id)) ? id : [],
-    ),
+    ...report.nodes
+      .filter((node) => isOverloadedOrBlocked(node) || (node.demandPerSecond === 0 && !sources.has(node.id)))
+      .map(({ id }) => id),
     ...nodesOnFailedJourneys.filter((id) => !nodesOnWorkingJourneys.has(id)),
   ]);
 }
+
+const isJourneyDown = ({ outcome }: JourneyReport): boolean => outcome !== null && isDown(outcome);
 
 const journeyNodeIds = ({ breakdown }: JourneyReport): readonly string[] => breakdown.map(({ node }) => node);
 
@@ -282,18 +283,20 @@ function describeMetricChange({ at, nodes: [id = ""] }: Risk, before: EvaluatedS
   if (journeyBefore !== undefined && journeyAfter !== undefined) {
     const name = journeyName(after.design, journeyAfter.id);
     const [oldValue, newValue] = [journeyBefore.latencyMs.p99, journeyAfter.latencyMs.p99];
-    if (journeyAfter.saturated) return journeyBefore.saturated ? "" : `${name} is overloaded`;
-    if (differs(1 - journeyBefore.answeredRatio, 1 - journeyAfter.answeredRatio))
-      return `The success rate of ${name} changed from ${formatPercent(journeyBefore.answeredRatio)} to ${formatPercent(journeyAfter.answeredRatio)}`;
+    if (isBacklogged(journeyAfter.outcome)) return isBacklogged(journeyBefore.outcome) ? "" : `${name} is overloaded`;
+    const oldRatio = onTimeRatioOf(journeyBefore);
+    const newRatio = onTimeRatioOf(journeyAfter);
+    if (!isBacklogged(journeyBefore.outcome) && differs(1 - oldRatio, 1 - newRatio))
+      return `The success rate of ${name} changed from ${formatPercent(oldRatio)} to ${formatPercent(newRatio)}`;
     if (oldValue === null || newValue === null || !differs(oldValue, newValue)) return "";
     return `The p99 latency of ${name} changed from ${formatLatencyChange(oldValue, newValue, journeyAfter.targets).join(" to ")}`;
   }
-  const [previous, current] = [before, after].map(({ report }) => itemById(report.nodes, id));
+  const [previous, current] = [before, after].map(({ report }) => itemById(withReplicaLoads(report.nodes), id));
   if (previous === undefined || current === undefined) return "";
   const name = nodeName(after.design, id);
   const hasSameCapacity = !differs(previous.capacityPerSecond ?? 0, current.capacityPerSecond ?? 0);
-  if (hasSameCapacity && differs(previous.arrivalsPerSecond, current.arrivalsPerSecond))
-    return `Traffic to ${name} changed from ${formatRateOf(previous.arrivalsPerSecond)} to ${formatRateOf(current.arrivalsPerSecond)}`;
+  if (hasSameCapacity && differs(previous.demandPerSecond, current.demandPerSecond))
+    return `Traffic to ${name} changed from ${formatRateOf(previous.demandPerSecond)} to ${formatRateOf(current.demandPerSecond)}`;
   const [oldValue, newValue] = [previous.demandUtilization, current.demandUtilization];
   // A utilization change on a nearly idle node doesn't explain a finding.
   if (!differs(oldValue, newValue) || Math.max(oldValue, newValue) < 0.3) return "";

@@ -1,4 +1,5 @@
 import { optionalQuantity, timeoutRange } from "#src/core/design/setting-builders.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { failsConstantly } from "./rules/failure-impact.ts";
@@ -24,7 +25,7 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
     if (limitMs === null) return null;
     // A retry or fallback turns a timeout into a slow success.
     const isAffected = node.visits.some(
-      ({ journey }) => journey.errorRate > 1e-6 || (journey.latencyMs.p99 ?? 0) > limitMs,
+      ({ journey }) => sharesOf(journey.outcome).failed > 1e-6 || (journey.latencyMs.p99 ?? 0) > limitMs,
     );
     if (!isAffected) return null;
     const calls = node.callees
@@ -35,7 +36,7 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
     const timeoutsPerSecond = sumBy(calls, ({ call, ratio }) => ratio * call.callsPerSecond);
     return {
       title: `${node.name} times out on calls to ${worst.call.to.name}`,
-      budgetImpact: failsConstantly(Math.min(1, timeoutsPerSecond / node.metrics.arrivalsPerSecond)),
+      budgetImpact: failsConstantly(Math.min(1, timeoutsPerSecond / node.metrics.demandPerSecond)),
       evidence: { longestAnswerMs: limitMs, share: worst.ratio },
       impact: `${formatPercent(worst.ratio, { digits: 2 })} of these calls take longer than its ${formatDurationMs(limitMs)} timeout. They fail while ${worst.call.to.name} continues to process them.`,
       detection: `HTTP 504 responses from ${node.name}.`,

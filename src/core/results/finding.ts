@@ -1,4 +1,5 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 
 /** A risk's level, based on how much of the affected journeys' error budget it consumes. */
 export type Severity = (typeof severities)[number];
@@ -29,7 +30,12 @@ export interface OutageImpact {
   /** The unit that fails: one instance, one shard, or the whole component, zone, or region. */
   readonly unit: "instance" | "shard" | "component";
   /** The affected journeys, worst first. Empty if the failure only stalls background work. */
-  readonly journeys: readonly { readonly id: string; readonly errorRate: number }[];
+  readonly journeys: readonly {
+    readonly id: string;
+    readonly errorRate: number;
+    /** Set if the outage was solved at this load. `errorRate` then also counts slow requests, so views show this. */
+    readonly outcome?: JourneyOutcome;
+  }[];
   /** The components that the failure overloads. `utilization` is demand divided by capacity. */
   readonly overloaded: readonly {
     readonly id: string;

@@ -1,9 +1,11 @@
 import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
-import { steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatDays, formatDurationMs, formatNumber, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -47,11 +49,17 @@ function paired<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row:
   });
 }
 
+/** Returns the fraction of requests that succeed without a backlog or an outage. Unchecked requests don't count. */
+export function onTimeRatioOf({ outcome, availability }: JourneyReport): number {
+  return outcome === null ? 0 : availability * sharesOf(outcome).ok;
+}
+
 function* journeyLimits(design: Design, { before, after }: ReportChange): Generator<string> {
   for (const [old, next] of paired(before.journeys, after.journeys, ({ id }) => id)) {
     const name = journeyName(design, old.id);
-    const [from, to] = [steadySuccessRatio(old), steadySuccessRatio(next)];
-    if (to < from - toleratedErrorRate) yield `more ${name} requests would fail`;
+    const from = onTimeRatioOf(old);
+    const to = onTimeRatioOf(next);
+    if (to < from - toleratedErrorRate) yield `more ${name} requests would fail or be slow`;
     const target = availabilityTargetOf(design, design.journeys.get(old.id)) ?? 0;
     if (from >= target && to < target) yield `${name} would miss its ${formatPercent(target)} availability SLO`;
     for (const [index, { met, percentile, ms }] of old.targets.entries()) {
@@ -63,7 +71,7 @@ function* journeyLimits(design: Design, { before, after }: ReportChange): Genera
 
 /** Whether utilization rises above `limit`. False if the resource was already overloaded. */
 function risesAbove(limit: number, old: number, next: number): boolean {
-  return old < 1 && next > Math.max(old * (1 + rounding), limit < 1 ? limit * (1 + rounding) : 1 - rounding);
+  return !saturates(old) && next > old * (1 + rounding) && (saturates(next) || next > limit * (1 + rounding));
 }
 
 function* componentLimits(design: Design, { before, after }: ReportChange, maxUtilization: number): Generator<string> {
@@ -71,8 +79,7 @@ function* componentLimits(design: Design, { before, after }: ReportChange, maxUt
     const name = nodeName(design, old.id);
     if (risesAbove(maxUtilization, old.demandUtilization, next.demandUtilization))
       yield `${name} would run at ${formatUtilization(next.demandUtilization)} utilization`;
-    // Relieving a bottleneck sends more traffic downstream, so compare the limits at the same request rate.
-    const demand = Math.min(old.rateLimit?.askedPerSecond ?? 0, next.rateLimit?.askedPerSecond ?? 0);
+    const demand = Math.min(old.demandPerSecond, next.demandPerSecond);
     const fractionOf = (limit = Number.POSITIVE_INFINITY) => demand / limit;
     if (risesAbove(maxUtilization, fractionOf(old.rateLimit?.ratePerSecond), fractionOf(next.rateLimit?.ratePerSecond)))
       yield `${name} would use ${formatPercent(fractionOf(next.rateLimit?.ratePerSecond))} of its rate or connection limit`;
@@ -90,14 +97,14 @@ function* connectionLimits(design: Design, { before, after }: ReportChange, maxU
     const [oldPool, nextPool] = [old.connections, next.connections];
     if (oldPool === null || nextPool === null || nextPool.size >= oldPool.size) continue;
     const target = nodeName(design, design.edges.get(old.id)?.target ?? "");
-    if (risesAbove(maxUtilization, oldPool.utilization, nextPool.utilization))
-      yield `the connection pool to ${target} would be ${formatUtilization(nextPool.utilization)} in use`;
+    if (risesAbove(maxUtilization, oldPool.demandUtilization, nextPool.demandUtilization))
+      yield `the connection pool to ${target} would be ${formatUtilization(nextPool.demandUtilization)} in use`;
   }
 }
 
 function* storageLimits(design: Design, { before, after }: ReportChange): Generator<string> {
   const { horizonDays, limits } = after.data.growth;
-  const wasThrottled = before.nodes.some(({ saturated }) => saturated);
+  const wasThrottled = before.nodes.some(isOverloaded);
   for (const { node, resource, used, warnAfterDays } of limits) {
     // Skip throughput forecasts, because throughput is checked separately at the analyzed load.
     if (resource === "capacity" || warnAfterDays > horizonDays) continue;

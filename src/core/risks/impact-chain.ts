@@ -1,10 +1,16 @@
+import { liveFailedShare } from "#src/core/metrics/simulation/live-traffic.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { LiveNode, LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import type { LiveJourney } from "#src/core/metrics/simulation/live-traffic.ts";
+import { formatOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { isOverload } from "./open-risks.ts";
@@ -39,7 +45,9 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
       .slice(0, maxNodes)
       .map(({ id, arrivalsPerSecond, utilization }) => loadStep(design, id, arrivalsPerSecond, utilization)),
     ...limitJourneys(
-      outage.journeys.map(({ id, errorRate }) => journeyStep(design, id, formatErrors(errorRate), true)),
+      outage.journeys.map(({ id, errorRate, outcome }) =>
+        journeyStep(design, id, outcome ? formatOutcome(outcome) : formatErrors(errorRate), true),
+      ),
     ),
   ];
 }
@@ -55,17 +63,15 @@ function cacheOutageOf({ rule, nodes: [, id], evidence }: Risk): OutageSteps | n
 
 function overloadChain(design: Design, report: AnalysisReport, risk: Risk): readonly ImpactStep[] {
   const [id = ""] = risk.at;
-  const node = itemById(report.nodes, id);
-  if (node === undefined || node.demandUtilization < 1 || node.blockedBy !== undefined) return [];
-  const journeys = report.journeys.flatMap((journey) => {
-    const { offeredPerSecond, completedPerSecond, breakdown } = journey;
-    const unserved = 1 - (completedPerSecond ?? 0) / offeredPerSecond;
-    const isAffected = unserved >= 0.005 && breakdown.some((step) => step.node === id);
-    return isAffected
-      ? journeyStep(design, journey.id, `${formatPercent(unserved, { digits: 2 })} not served`, true)
-      : [];
-  });
-  return [loadStep(design, id, node.demandPerSecond, node.demandUtilization), ...limitJourneys(journeys)];
+  const card = itemById(withReplicaLoads(report.nodes), ownerId(id));
+  if (card === undefined || !saturates(card.demandUtilization)) return [];
+  const journeys = report.journeys
+    .filter(
+      ({ outcome, breakdown }) =>
+        outcome && sharesOf(outcome).ok < 1 - minErrorRate && breakdown.some(({ node }) => node === id),
+    )
+    .map((journey) => journeyStep(design, journey.id, formatOutcome(journey.outcome), true));
+  return [loadStep(design, card.id, card.demandPerSecond, card.demandUtilization), ...limitJourneys(journeys)];
 }
 
 /** Returns the chain with a simulation's values. It has the predicted steps throughout, so that rows don't jump. */
@@ -111,13 +117,12 @@ function describePartialFailure({ singlePointOfFailure }: Risk, instances: numbe
   return singlePointOfFailure?.unit === "shard" ? "loses a shard" : "loses an instance";
 }
 
-function formatLiveErrors({ status, errorRate, successRate }: LiveJourney): string {
-  if (status === "ok") return "No errors";
-  if (status === "failing") return formatErrors(errorRate);
-  return `${formatPercent(Math.max(0, 1 - (successRate ?? 1)), { digits: 2 })} not served`;
+function formatLiveErrors(journey: LiveJourney): string {
+  if (journey.status === "ok") return "No errors";
+  return `${formatShare(liveFailedShare(journey))} ${journey.status === "failing" ? "errors" : "not served"}`;
 }
 
-const formatErrors = (errorRate: number): string => `${formatPercent(errorRate, { digits: 2 })} errors`;
+const formatErrors = (errorRate: number): string => `${formatShare(errorRate)} fail`;
 
 function failureStep(
   design: Design,
@@ -136,7 +141,7 @@ function loadStep(design: Design, id: string, arrivalsPerSecond: number, utiliza
     nodeId: id,
     text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond)}`,
     value: `${formatUtilization(utilization)} of capacity`,
-    isBad: utilization >= 1,
+    isBad: saturates(utilization),
   };
 }
 

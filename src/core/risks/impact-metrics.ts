@@ -1,3 +1,4 @@
+import { rejectedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import {
@@ -8,7 +9,7 @@ import {
   formatPercent,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { ratioOrZero } from "#src/core/util/numbers.ts";
+import { onTimeRatioOf } from "./exceeded-limit.ts";
 
 export interface ImpactMetric {
   readonly name: string;
@@ -34,24 +35,20 @@ const downtime: ImpactMetric = {
 
 const utilization: ImpactMetric = {
   name: "utilization",
-  format: (fraction) => (fraction === unbounded ? "unbounded" : formatUtilization(fraction)),
+  format: formatUtilization,
   read: (report, risk) => componentsOf(report, risk).map(({ id, demandUtilization }) => [id, demandUtilization]),
 };
 
 const rejectionRate: ImpactMetric = {
   name: "the rejection rate",
   format: formatPercent,
-  read: (report, risk) =>
-    componentsOf(report, risk).map(({ id, rejectedPerSecond, arrivalsPerSecond }) => [
-      id,
-      ratioOrZero(rejectedPerSecond, arrivalsPerSecond),
-    ]),
+  read: (report, risk) => componentsOf(report, risk).map((node) => [node.id, rejectedFractionOf(node)]),
 };
 
 const failedRequests: ImpactMetric = {
   name: "the error rate",
   format: formatPercent,
-  read: ({ journeys }) => journeys.map(({ id, answeredRatio }) => [id, 1 - answeredRatio]),
+  read: ({ journeys }) => journeys.map((journey) => [journey.id, 1 - onTimeRatioOf(journey)]),
 };
 
 const retryStormOnset: ImpactMetric = {
@@ -73,7 +70,7 @@ const poolUtilization: ImpactMetric = {
   format: formatUtilization,
   read: ({ edges }, risk) =>
     edges.flatMap(({ id, connections }) =>
-      connections === null || !risk.edges.includes(id) ? [] : [[id, connections.utilization] as const],
+      connections === null || !risk.edges.includes(id) ? [] : [[id, connections.demandUtilization] as const],
     ),
 };
 

@@ -43,9 +43,9 @@ const capacityRules: Readonly<Record<string, number>> = {
   "queue.consumer-lag": -1,
   "storage.throttling": 0,
   "structure.idle-partition-consumers": 0,
-  "structure.key-skew": 0,
+  "structure.key-skew": -1,
   "structure.push-overload": 0,
-  "structure.saturated": -1,
+  "structure.saturated": 0,
   "structure.survivors-overloaded": 0,
 };
 

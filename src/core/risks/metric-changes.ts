@@ -1,6 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import {
@@ -9,7 +12,6 @@ import {
   formatCount,
   formatDurationMs,
   formatMoney,
-  formatPercent,
   NO_VALUE,
 } from "#src/core/util/format.ts";
 import { formatMaxRate, formatMaxRateOf } from "#src/core/util/format-limit.ts";
@@ -52,13 +54,13 @@ const journeyMetrics: readonly JourneyMetric[] = [
   },
   {
     name: "Error rate",
-    read: ({ errorRate }) => errorRate,
-    format: (value) => formatPercent(value, { digits: 2 }),
+    read: ({ outcome }) => outcome && sharesOf(outcome).failed,
+    format: (value) => (value === null ? "Not checked" : formatShare(value)),
     minDifference: 0.0001,
   },
   {
     name: "Availability",
-    read: ({ answeredRatio }) => answeredRatio,
+    read: ({ availability }) => availability,
     format: formatAvailability,
     isHigherBetter: true,
     minDifference: 0,
@@ -130,8 +132,10 @@ function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly 
 }
 
 /** If so, the p99 latency misleads, because it covers only the requests that succeed. */
-const failsFromOverload = ({ nodes }: AnalysisReport, { errorRate, bottleneck }: JourneyReport): boolean =>
-  errorRate !== null && errorRate > 0.01 && nodes.some((node) => node.id === bottleneck && node.offeredUtilization > 1);
+const failsFromOverload = ({ nodes }: AnalysisReport, { outcome, bottleneck }: JourneyReport): boolean =>
+  outcome !== null &&
+  sharesOf(outcome).failed > 0.01 &&
+  nodes.some((node) => node.id === bottleneck && saturates(node.demandUtilization));
 
 /** Returns the largest improvement and the largest regression among the journeys. */
 function journeyChanges(

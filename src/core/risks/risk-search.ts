@@ -4,22 +4,28 @@ import type {
   Finding,
   KindRule,
   MissingSettingsResult,
+  Rule,
   RuleGenerator,
   RuleResult,
 } from "#src/core/component-api/rules/failure-rule.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Decision } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
 import type { WorkBudget } from "#src/core/util/work-budget.ts";
-import { createDesignFacts } from "./evaluation/design-facts.ts";
 import { findingToRisk } from "./evaluation/finding-to-risk.ts";
 import { mergeOutageRisks } from "./evaluation/merge-outage-risks.ts";
 import { missingSettingsRisk } from "./evaluation/missing-settings-risk.ts";
-import { querySolver } from "./evaluation/query-solver.ts";
-import type { StructuralFinding, StructuralRule, StructuralSearch } from "./evaluation/structural-rule.ts";
+import { createRuleContexts } from "./evaluation/rule-contexts.ts";
+import type {
+  StructuralFinding,
+  StructuralRule,
+  StructuralSearch,
+  StructureContext,
+} from "./evaluation/structural-rule.ts";
 import { rankByHarm } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 import { commonNodeRules } from "./rules/common-node-rules.ts";
@@ -43,48 +49,41 @@ const STEPS_PER_CHECK = 1e5;
  * per `step()`, so the caller can stop early. Solutions are cached per analysis.
  */
 export class RiskSearch {
-  /** True if a rule was skipped because it exceeded the work budget. */
+  /** True if a rule was skipped because it exceeded the work budget or had no solution to read. */
   isPartial = false;
   private readonly budget: WorkBudget;
   private readonly catalog: Catalog;
-  private readonly solve: ReturnType<typeof querySolver>;
   private readonly found: Risk[] = [];
   private readonly skippedChecks: (MissingSettingsResult & { readonly rule: KindRule; readonly node: NodeFacts })[] =
     [];
   private pendingChecks: PendingCheck[] = [];
   private pendingSearches: { readonly rule: StructuralRule; readonly search: StructuralSearch }[] = [];
-  private readonly design: ReturnType<typeof createDesignFacts>;
+  private readonly contexts: ReturnType<typeof createRuleContexts>;
   /** Maps a rule ID to the rules that it supersedes at the same node or edge. */
   private readonly supersedes = new Map<string, readonly string[]>();
   private readonly accepted: ReadonlyMap<string, Decision>;
 
   constructor(analysis: PreparedAnalysis, catalog: Catalog, report: AnalysisReport) {
     this.catalog = catalog;
-    this.solve = querySolver(analysis, catalog, report.load);
     this.budget = stageBudget(analysis.prepared, SOLUTIONS_PER_NODE * report.nodes.length);
-    this.design = createDesignFacts(analysis, report);
-    const { resolved } = analysis.compiled;
-    const { design } = resolved;
-    // Rules need metrics, and an unsolved report has none.
-    if (report.isUnsolved === true) {
-      this.accepted = new Map();
-      this.isPartial = report.omitted !== undefined;
-      return;
-    }
-    this.accepted = decisionsByFindingKey(design);
-    const nameOf = (id: string): string => nodeName(design, id);
-    for (const rule of structuralRules) {
+    this.accepted = decisionsByFindingKey(analysis.compiled.resolved.design);
+    this.contexts = createRuleContexts(analysis, catalog, report);
+    const { today, relieved } = this.contexts;
+    this.isPartial = today === null ? report.omitted !== undefined : relieved === null;
+    if (today === null) return;
+    const canRun = (rule: Rule): boolean => rule.reads === "today" || relieved !== null;
+    for (const rule of structuralRules.filter(canRun)) {
       this.supersedes.set(rule.id, rule.supersedes ?? []);
-      const context = { design: this.design, analysis, resolved, catalog, report, nameOf, solve: this.solve };
-      const outcome = this.check(() => rule.check(context)) ?? [];
+      const outcome = this.check(() => rule.check(this.contextOf(rule))) ?? [];
       if ("next" in outcome) this.pendingSearches.push({ rule, search: outcome });
       else this.addStructuralFindings(rule, outcome);
     }
     const { down } = analysis.compiled.state;
-    for (const node of this.design.nodes) {
+    for (const node of today.design.nodes) {
       // Skip components that have no traffic or are already down in the scenario.
       if (down.has(node.id) || !node.visits.some(({ perSecond }) => perSecond > 0)) continue;
-      for (const rule of [...(catalog.get(node.kind)?.rules ?? []), ...commonNodeRules]) this.runRule(rule, node);
+      const rules = [...(catalog.get(node.kind)?.rules ?? []), ...commonNodeRules];
+      for (const rule of rules.filter(canRun)) this.runRule(rule, node.id);
     }
   }
 
@@ -142,9 +141,15 @@ export class RiskSearch {
     return value;
   }
 
-  private runRule(rule: KindRule, node: NodeFacts): void {
+  private contextOf({ reads }: Rule): StructureContext {
+    return required(reads === "today" ? this.contexts.today : this.contexts.relieved, "solved design");
+  }
+
+  private runRule(rule: KindRule, id: string): void {
+    const { design } = this.contextOf(rule);
+    const node = required(itemById(design.nodes, id), id);
     this.supersedes.set(rule.id, rule.supersedes ?? []);
-    const outcome = this.check(() => rule.check({ node, settings: undefined, design: this.design })) ?? null;
+    const outcome = this.check(() => rule.check({ node, settings: undefined, design })) ?? null;
     if (!isSearch(outcome)) {
       this.addVerdict(rule, node, outcome);
       return;
@@ -158,7 +163,7 @@ export class RiskSearch {
   private advanceCheck(waiting: PendingCheck): void {
     const { rule, node, search, next } = waiting;
     if (next.done === true) return;
-    waiting.next = search.next(this.solve(next.value));
+    waiting.next = search.next(this.contextOf(rule).solve(next.value));
     if (waiting.next.done === true) this.addVerdict(rule, node, waiting.next.value);
     else this.pendingChecks.push(waiting);
   }
@@ -172,7 +177,8 @@ export class RiskSearch {
   }
 
   private addStructuralFindings(rule: StructuralRule, findings: readonly StructuralFinding[]): void {
-    this.found.push(...findings.flatMap((finding) => findingToRisk(rule, finding, this.design, null) ?? []));
+    const { design } = this.contextOf(rule);
+    this.found.push(...findings.flatMap((finding) => findingToRisk(rule, finding, design, null) ?? []));
   }
 
   private addVerdict(rule: KindRule, node: NodeFacts, verdict: RuleResult): void {
@@ -183,8 +189,9 @@ export class RiskSearch {
     }
     const isSingleFinding = "title" in verdict;
     const findings: readonly Finding[] = isSingleFinding ? [verdict] : verdict;
+    const { design } = this.contextOf(rule);
     this.found.push(
-      ...findings.flatMap((finding) => findingToRisk(rule, finding, this.design, node, isSingleFinding) ?? []),
+      ...findings.flatMap((finding) => findingToRisk(rule, finding, design, node, isSingleFinding) ?? []),
     );
   }
 }

@@ -158,7 +158,7 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
     const first = listedRisks(report.risks)
       .slice(0, 3)
       .map(({ severity, title, impact, ownImpact = impact }) => `${severity}: ${title}. ${ownImpact}`);
-    expect(formatFindingLines(report.risks)).toEqual(expect.arrayContaining(first));
+    expect(formatFindingLines(report)).toEqual(expect.arrayContaining(first));
   });
 });
 

@@ -89,7 +89,7 @@ it("lists managed services separately, and doesn't count them as single points o
   const section = (id: string) => present(riskSections(listedRisks(report.risks)).find((each) => each.id === id));
   expect(section("spofs").entries.map(({ at }) => at)).toEqual([["postgresql"]]);
   expect(section("managed-services").entries.flatMap((entry) => entry.members ?? entry)).toHaveLength(4);
-  for (const view of [formatFindingLines(report.risks), findingAppendix({ report })])
+  for (const view of [formatFindingLines(report), findingAppendix({ report })])
     expect(JSON.stringify(view)).toMatch(/Single points of failure \(1\).*Managed services and vendors/);
   expect(plain(formatWhatIfHeadline(table()))).toBe("1 single point of failure (excluding 4 managed services)");
 });
@@ -109,7 +109,7 @@ it("lists an overload at a default capacity first, and no low section above a hi
     "medium: Service may be overloaded",
     "high: Queue has no consumer",
   ]);
-  expect(formatFindingLines(report.risks).filter((line) => / \(\d+\)$/.test(line))).toEqual([
+  expect(formatFindingLines(report).filter((line) => / \(\d+\)$/.test(line))).toEqual([
     expect.stringMatching(/^Overloaded/),
     expect.stringMatching(/^Other/),
     expect.stringMatching(/^Single/),

@@ -8,6 +8,7 @@ import { precisions, requiredBytes, usableBytes } from "./roofline.ts";
 
 export const modelMemoryRule: FailureRule<{ readonly machine: string; readonly hosting: string }> = {
   id: "model.out-of-memory",
+  reads: "today",
   title: "Model exceeds GPU memory",
   waitsForReview: false,
   firesWhen: "A model's weights and the KV cache of one request exceed 90% of the machine's GPU memory.",

@@ -50,5 +50,5 @@ export const pooledCallsTo = ({ callers }: NodeFacts): readonly CallFacts[] =>
   callers.filter(({ connections }) => connections !== null);
 
 export function busyConnections(calls: readonly CallFacts[]): number {
-  return sumBy(calls, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
+  return sumBy(calls, ({ connections: pool }) => (pool ? pool.size * pool.demandUtilization : 0));
 }

@@ -12,6 +12,12 @@ export interface Rule {
    * (such as an overload, a missed SLO, or a single point of failure), which ranks it higher within its severity.
    */
   readonly waitsForReview?: false;
+  /**
+   * In an overloaded design, a rule runs as if the overload were fixed, so that the overload hides no other risk.
+   * `today`: it reads the real result instead, because it reports an overload, its cause, or its effect.
+   * `spare-capacity`: it quotes capacities, so its findings name the components that were scaled.
+   */
+  readonly reads?: "today" | "spare-capacity";
   /** A citation for the failure mode. */
   readonly source: string;
   /** IDs of less specific rules. If this rule fires, their findings for the same node or edge are dropped. */

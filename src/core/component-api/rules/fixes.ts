@@ -15,7 +15,7 @@ const noFix: OptionalFix = {};
 export function addInstancesFix(node: NodeFacts): OptionalFix {
   const unitFix = node.quotaRemedy?.fix;
   if (unitFix !== undefined) return { fix: unitFix };
-  const { instancesRecommended } = node.metrics;
+  const { instancesRecommended } = node.today;
   if (instancesRecommended === undefined) return noFix;
   const { fix } = setInstancesFix(node, instancesRecommended);
   return fix === undefined ? noFix : { fix: withEnoughPartitions(fix, node, instancesRecommended) };
@@ -75,7 +75,7 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   });
   if (change === null) return noFix;
   if (change.type === "instance")
-    return node.needsEveryInstance ? noFix : setInstancesFix(node, metrics.instancesRecommended ?? 2);
+    return node.needsEveryInstance ? noFix : setInstancesFix(node, node.today.instancesRecommended ?? 2);
   const action = redundancyActions[change.type];
   return { fix: { title: `${action} ${name}`, action, edit: { nodeSettings: { [id]: change.settings } } } };
 }
@@ -189,7 +189,7 @@ function slowResponseMs(start: NodeFacts): number {
     for (const call of calls) {
       const callMs =
         call.timeoutMs === null ? call.networkMs + (slowResponseCache.get(call.to) ?? 0) : maxCallDurationMs(call);
-      totalMs += callMs * Math.max(1, call.callsPerSecond / node.metrics.arrivalsPerSecond);
+      totalMs += callMs * Math.max(1, call.callsPerSecond / node.metrics.demandPerSecond);
     }
     slowResponseCache.set(node, totalMs);
     const isWriter = calls.some(({ to, timeoutMs }) => timeoutMs === null && waitsForWrites.has(to));

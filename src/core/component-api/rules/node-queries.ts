@@ -1,6 +1,7 @@
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import type { CallFacts, ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "./rule-facts.ts";
+import type { CallFacts, DesignFacts, JourneyFacts, NodeFacts } from "./rule-facts.ts";
 import { numericSetting } from "./rule-helpers.ts";
 
 /** Returns a node and all nodes downstream of it. */
@@ -21,32 +22,15 @@ export function upstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
 export function mayOverload(node: NodeFacts, factor: number): boolean {
   for (const { from } of lookupsOf(node)) {
     for (const { metrics } of downstreamNodes(from)) {
-      const scaledUtilization = metrics.offeredUtilization * factor;
+      const scaledUtilization = metrics.demandUtilization * factor;
       // 0 × Infinity is NaN, so assume that overload is possible.
-      if (scaledUtilization >= 1 || Number.isNaN(scaledUtilization)) return true;
+      if (saturates(scaledUtilization) || Number.isNaN(scaledUtilization)) return true;
     }
   }
   for (const caller of upstreamNodes(node)) {
     if (isBlocking(caller) || caller.callees.some(({ connections }) => connections !== null)) return true;
   }
   return false;
-}
-
-/**
- * Returns the fraction of each journey's requests that newly fail in a changed design. If a queue on the path grows
- * without bound, all requests count. Omits unaffected journeys.
- */
-export function affectedJourneys(design: DesignFacts, changed: ChangedDesign): ReadonlyMap<string, number> {
-  const affected = new Map<string, number>();
-  for (const { id, offeredPerSecond, completedPerSecond, latencyMs } of design.journeys) {
-    const after = changed.journey(id);
-    if (after === null || offeredPerSecond === 0) continue;
-    const successRatio = completedPerSecond / offeredPerSecond;
-    const isUnbounded = latencyMs.mean !== null && after.completedPerSecond > 0 && after.latencyMs(50) === null;
-    const lost = isUnbounded ? successRatio : successRatio - after.completedPerSecond / after.offeredPerSecond;
-    if (lost > 1e-6) affected.set(id, lost);
-  }
-  return affected;
 }
 
 /** Returns the journeys that write to a node, with the fraction of their requests that reach it. */
@@ -74,21 +58,35 @@ export function totalConcurrencyOf(node: NodeFacts): number {
   return instancesOf(node) * (numericSetting(node, "concurrency") ?? 1);
 }
 
-/** Above this utilization, a node has no headroom even if its queue is bounded. */
-const nearSaturation = 0.99;
-
-/** Returns true if arrivals are between 99% and 100% of capacity. */
-export function isJustBelowCapacity(node: {
-  readonly arrivalsPerSecond: number;
-  readonly capacityPerSecond: number | null;
-}): boolean {
-  const utilization = node.arrivalsPerSecond / (node.capacityPerSecond ?? Number.POSITIVE_INFINITY);
-  return utilization > nearSaturation && utilization <= 1;
+/** Returns the fraction of a node's servers that its demand keeps busy. Unlike its utilization, it ignores rate limits. */
+export function busyFractionOf({ metrics }: NodeFacts): number {
+  const { limitBasis, demandUtilization, resources = [] } = metrics;
+  const servers = resources.filter(({ resource }) => ["cpu", "workers", "capacity"].includes(resource));
+  return Math.min(
+    1,
+    limitBasis === undefined ? demandUtilization : Math.max(0, ...servers.map((row) => row.utilization)),
+  );
 }
 
-/** Returns true if the node avoids overload only because callers time out and skip their remaining calls. */
-export function isCappedByTimeouts(metrics: NodeFacts["metrics"]): boolean {
-  return !metrics.saturated && isJustBelowCapacity(metrics) && metrics.unclippedUtilization > 1 / nearSaturation;
+/** Returns the fraction of a node's demand that it rejects. Below its capacity, only bursts and retries are. */
+export function rejectedFractionOf(metrics: NodeFacts["metrics"]): number {
+  const { rejectedPerSecond, completedPerSecond, backlogGrowthPerSecond, demandPerSecond } = metrics;
+  if (rejectedPerSecond === 0) return 0;
+  const accepted = completedPerSecond + backlogGrowthPerSecond;
+  // An overload changes the arrivals: callers retry the excess, or hold it back.
+  if (accepted < demandPerSecond && saturates(metrics.demandUtilization)) return 1 - accepted / demandPerSecond;
+  return rejectedPerSecond / Math.max(demandPerSecond, accepted + rejectedPerSecond);
+}
+
+/** Like `rejectedFractionOf`, for the node's rate limit alone. */
+export function limitedFractionOf({ rateLimit, demandPerSecond }: NodeFacts["metrics"]): number {
+  if (rateLimit === null) return 0;
+  const { askedPerSecond, rejectedPerSecond, ratePerSecond, policy } = rateLimit;
+  // A leaky bucket can queue the excess instead.
+  if (policy === "leaky-bucket" && rejectedPerSecond === 0) return 0;
+  const excess = 1 - ratePerSecond / demandPerSecond;
+  const isRetried = excess > 0 && askedPerSecond > 1.01 * demandPerSecond;
+  return isRetried ? excess : Math.max(excess, rejectedPerSecond / askedPerSecond || 0);
 }
 
 /** Returns the calls to a cache. If it's behind a proxy, they're the calls to the proxy. */
@@ -106,7 +104,7 @@ export const isManaged = ({ metrics }: NodeFacts): boolean => metrics.availabili
 /** Whether a request occupies a thread while it waits for a call. */
 export const isBlocking = ({ settings }: NodeFacts): boolean => settings["holdsWorkerWhileWaiting"] === true;
 
-export const idleThreadsOf = (node: NodeFacts): number => totalConcurrencyOf(node) * (1 - node.metrics.utilization);
+export const idleThreadsOf = (node: NodeFacts): number => totalConcurrencyOf(node) * (1 - busyFractionOf(node));
 
 export const isActiveSyncCall = ({ mode, callsPerSecond }: CallFacts): boolean =>
   mode === "synchronous" && callsPerSecond > 0;

@@ -1,9 +1,10 @@
 import type { DesignEdge, DesignNode, Journey, Requirements, Settings } from "#src/core/design/document.ts";
 import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts";
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
-import type { Fix } from "#src/core/results/finding.ts";
+import type { Fix, OutageImpact } from "#src/core/results/finding.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Role } from "../visit-context.ts";
@@ -24,15 +25,13 @@ export interface DesignFacts {
   isSetOnAnyEdge(setting: string): boolean;
 }
 
-export interface JourneyFacts extends Omit<JourneyReport, "completedPerSecond" | "errorRate"> {
+export interface JourneyFacts extends JourneyReport {
   readonly name: string;
   /** The journey as defined in the file. */
   readonly definition: Journey;
   readonly operation: "read" | "write";
   readonly consistency: Consistency;
-  /** Throughput, or 0 if the analysis can't solve for the request rates. */
-  readonly completedPerSecond: number;
-  readonly errorRate: number;
+  readonly outcome: JourneyOutcome;
   /** Possible sources of stale data. Empty for write-only journeys. */
   readonly staleSources: ReadReport["sources"];
   /** Whether the journey always gets at least its required consistency. */
@@ -67,6 +66,8 @@ export interface NodeFacts {
   /** For a managed service above the utilization target, how to get more of its vendor's units. */
   readonly quotaRemedy: { readonly prevention: string; readonly fix?: Fix } | null;
   readonly metrics: NodeReport;
+  /** The metrics on its card. They differ from `metrics` if the rule runs as if an overload were fixed. */
+  readonly today: NodeReport;
   /** Multiple of peak load at which the node saturates if nothing upstream throttles it. Infinity if it never does. */
   readonly saturationLoad: number;
   /** Failure behavior of a data store. Null for other nodes. */
@@ -129,7 +130,9 @@ type CallSettings =
 /** An edge with its defaults applied. */
 export interface CallFacts
   extends Pick<EdgeSettingsWithDefaults, CallSettings>,
-    Pick<EdgeReport, "id" | "callsPerSecond" | "connections"> {
+    Pick<EdgeReport, "id" | "connections"> {
+  /** The demand on the connection. */
+  readonly callsPerSecond: number;
   readonly from: NodeFacts;
   readonly to: NodeFacts;
   /** Unlike `mode`, this covers a producer that waits for a broker's acknowledgment. */
@@ -171,9 +174,11 @@ interface GrowthFacts extends StoreGrowthReport {
 export interface ChangedDesign {
   /** Returns the multiple of peak load at which a node saturates, or infinity. Doesn't trigger a solve. */
   saturationLoadOf(id: string): number;
-  /** Returns null if the node doesn't exist or serves no requests. */
-  node(id: string): ChangedNode | null;
+  /** Returns null if the node doesn't exist. */
+  node(id: string): NodeDemand | null;
   journey(id: string): ChangedJourney | null;
+  /** Returns the outage table's result for the query's effects, or null if they harm no requests. */
+  outage(): OutageFacts | null;
   /**
    * Returns true if the modified design meets every limit that the current one meets. Check this before advising to
    * remove or shrink something.
@@ -181,13 +186,19 @@ export interface ChangedDesign {
   meetsLimits(): boolean;
 }
 
-interface ChangedNode extends Pick<NodeReport, "arrivalsPerSecond" | "utilization" | "saturated" | keyof NodeDemand> {
-  readonly capacityPerSecond: number;
+export interface OutageFacts {
+  /** The impact as a clause, as the outage table states it. */
+  readonly text: string;
+  /** The fraction of requests that newly fail or wait in a backlog, by journey ID. */
+  readonly harmed: ReadonlyMap<string, number>;
+  /** The increase in failed requests. */
+  readonly failedPerSecond: number;
+  /** Worst first. */
+  readonly overloaded: OutageImpact["overloaded"];
 }
 
 interface ChangedJourney {
-  readonly offeredPerSecond: number;
-  readonly completedPerSecond: number;
+  readonly outcome: JourneyOutcome;
   /** Returns null if there's no steady state. `percentile` is from 0 to 100. */
   latencyMs(percentile: number): number | null;
 }

@@ -35,8 +35,8 @@ import { required } from "#src/core/util/required.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 
 /** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
-export function createDesignFacts(analysis: PreparedAnalysis, report: AnalysisReport): DesignFacts {
-  return new LazyDesignFacts(analysis, report);
+export function createDesignFacts(analysis: PreparedAnalysis, report: AnalysisReport, today = report): DesignFacts {
+  return new LazyDesignFacts(analysis, report, today);
 }
 
 class LazyDesignFacts implements DesignFacts {
@@ -57,7 +57,7 @@ class LazyDesignFacts implements DesignFacts {
   private readonly callById = new Map<string, CallFacts>();
   private readonly edgeSettingCache = new Map<string, boolean>();
 
-  constructor(analysis: PreparedAnalysis, report: AnalysisReport) {
+  constructor(analysis: PreparedAnalysis, report: AnalysisReport, today: AnalysisReport) {
     const { resolved } = analysis.compiled;
     this.analysis = analysis;
     this.resolved = resolved;
@@ -73,7 +73,8 @@ class LazyDesignFacts implements DesignFacts {
     this.growth = growthFacts(report);
     this.nodes = resolved.nodes.flatMap((node) => {
       const metrics = report.nodes[node.index];
-      return node.kind.isContainer || metrics === undefined ? [] : [new LazyNodeFacts(this, node, metrics)];
+      if (node.kind.isContainer || metrics === undefined) return [];
+      return new LazyNodeFacts(this, node, metrics, today.nodes[node.index] ?? metrics);
     });
     this.nodeById = indexById(this.nodes);
   }
@@ -101,13 +102,14 @@ class LazyNodeFacts implements NodeFacts {
   readonly definition: NodeFacts["definition"];
   readonly settings: NodeFacts["settings"];
   readonly metrics: NodeReport;
+  readonly today: NodeReport;
   private readonly facts: LazyDesignFacts;
   private readonly node: ResolvedNode;
   private cachedVisits: readonly VisitFacts[] | null = null;
   private cachedCallers: readonly CallFacts[] | null = null;
   private cachedCallees: readonly CallFacts[] | null = null;
 
-  constructor(facts: LazyDesignFacts, node: ResolvedNode, metrics: NodeReport) {
+  constructor(facts: LazyDesignFacts, node: ResolvedNode, metrics: NodeReport, today: NodeReport) {
     this.facts = facts;
     this.node = node;
     this.id = node.node.id;
@@ -117,6 +119,7 @@ class LazyNodeFacts implements NodeFacts {
     this.definition = node.node;
     this.settings = node.settings;
     this.metrics = metrics;
+    this.today = today;
   }
 
   isSet(setting: string): boolean {
@@ -251,15 +254,14 @@ function journeyFacts(analysis: PreparedAnalysis, report: AnalysisReport): reado
   return report.journeys.map((journey) => {
     const definition = journeys.get(journey.id);
     if (definition === undefined) throw new Error(`Unknown journey "${journey.id}"`);
-    const { id, completedPerSecond, errorRate } = journey;
+    const { id, outcome } = journey;
     return {
       name: definition.name ?? id,
       ...journey,
       definition,
       operation: definition.operation ?? "read",
       consistency: definition.consistency ?? "eventual",
-      completedPerSecond: completedPerSecond ?? 0,
-      errorRate: errorRate ?? 0,
+      outcome: required(outcome, "outcome of a solved journey"),
       staleSources: reads.get(id)?.sources ?? [],
       keepsConsistency: reads.get(id)?.keepsConsistency ?? true,
     };
@@ -283,7 +285,7 @@ function callFacts(facts: LazyDesignFacts, edge: ResolvedEdge): CallFacts {
     hasCircuitBreaker: edge.circuitBreaker !== null,
     retriesWrites: () => retriesWrites(facts, edge),
     fractionSlowerThan: (ms) => slowAttemptFraction(facts, edge, ms),
-    callsPerSecond: metrics?.callsPerSecond ?? 0,
+    callsPerSecond: metrics?.demandPerSecond ?? 0,
     connections: metrics?.connections ?? null,
     replica: facts.replicas.get(id) ?? null,
   };

@@ -1,11 +1,13 @@
 import type { Rule } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { describeAssumedOverload } from "./assumed-overload.ts";
+import { noteAssumption } from "./assumed-overload.ts";
 import { completeFinding } from "./complete-finding.ts";
 import { type Assumption, overloadRules, rateFinding } from "./severity.ts";
 import type { StructuralFinding } from "./structural-rule.ts";
@@ -36,11 +38,13 @@ export function findingToRisk(
   if (rating === null) return null;
   const { severity, assumption, topic, condition, isConfigured } = rating;
   const { minutesPerYear } = finding.budgetImpact;
-  // A component that's only blocked by an overloaded dependency has no impact of its own.
-  const isOverload = overloadRules.has(rule.id) && minutesPerYear > 0;
-  const { title, impact, prevention } =
-    isOverload && assumption !== null ? describeAssumedOverload(finding, assumption) : finding;
-  const overload = isOverload && affected !== null && { overloadFactor: design.load / affected.saturationLoad };
+  const isOverload = overloadRules.has(rule.id);
+  const { title } = finding;
+  const { impact, prevention } = isOverload && assumption !== null ? noteAssumption(finding, assumption) : finding;
+  const notes = [
+    ...(condition === undefined ? [] : [`This depends on ${condition}.`]),
+    ...(rule.reads === "spare-capacity" ? noteScaledNodes(design, nodes) : []),
+  ];
   const isOwnSinglePoint =
     finding.singlePointOfFailure && affected?.metrics.availabilityFrom === "failures-and-repairs";
   const minutes = minutesPerYear || 1;
@@ -56,11 +60,9 @@ export function findingToRisk(
     // Report a replica set under its database, because the canvas shows them as one node.
     nodes: unique(nodes.map(ownerId)),
     edges: finding.edges.filter((id) => !isDerivedId(id)),
-    title: isDerivedId(nodes[0] ?? "")
-      ? title.replace(" replicas is ", " replicas are ").replace(" replicas gets ", " replicas get ")
-      : title,
-    evidence: { ...finding.evidence, ...(overload && Number.isFinite(overload.overloadFactor) && overload) },
-    impact: condition === undefined ? impact : `${impact} This depends on ${condition}.`,
+    title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
+    evidence: { ...finding.evidence, ...(affected && overloadEvidence(rule, affected)) },
+    impact: [impact, ...notes].join(" "),
     detection: finding.detection,
     response: finding.response,
     prevention,
@@ -76,6 +78,19 @@ export function findingToRisk(
       outageUnderLoad: finding.outageUnderLoad,
     }),
   };
+}
+
+/** Marks the risk that reports a component's lack of capacity, which ranks above all risks that need a trigger. */
+function overloadEvidence({ id, reads, supersedes = [] }: Rule, { metrics }: NodeFacts): Risk["evidence"] {
+  if (reads !== "today" || ![id, ...supersedes].some((each) => overloadRules.has(each))) return {};
+  // Retries can overload a component whose demand is below its capacity.
+  return { overloadFactor: Math.max(metrics.demandUtilization, Number(isOverloaded(metrics))) };
+}
+
+function noteScaledNodes(design: DesignFacts, ids: readonly string[]): readonly string[] {
+  const scaled = ids.flatMap((id) => itemById(design.nodes, id) ?? []).filter(({ today }) => isOverloaded(today));
+  if (scaled.length === 0) return [];
+  return [`These numbers apply after ${listNames(scaled)} ${scaled.length === 1 ? "gets" : "get"} more capacity.`];
 }
 
 function settingsToConfirm(assumption: Assumption | null): readonly MissingSetting[] {

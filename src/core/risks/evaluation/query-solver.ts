@@ -3,15 +3,19 @@ import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
-import type { ChangedDesign } from "#src/core/component-api/rules/rule-facts.ts";
+import type { ChangedDesign, OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
+import { outageOfEffects } from "#src/core/what-if/outage.ts";
 import { designWithoutNode, restrictToSubgraph } from "#src/core/what-if/remove-node.ts";
 import { affectedByEffects, journeyGroupsOf } from "#src/core/what-if/scenario-analysis.ts";
 import { type Change, deployedBase, evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { findExceededLimit } from "../exceeded-limit.ts";
+import { harmsRequests, summarizeOutage } from "./solve-outages.ts";
+import type { StructureContext } from "./structural-rule.ts";
 
 /**
  * Returns a function that solves a rule's what-if query under the analyzed scenario. The function returns null if the
@@ -20,8 +24,10 @@ import { findExceededLimit } from "../exceeded-limit.ts";
 export function querySolver(
   analysis: PreparedAnalysis,
   catalog: Catalog,
-  load: number,
+  report: AnalysisReport,
+  assess: StructureContext["assess"],
 ): (query: WhatIfQuery) => ChangedDesign | null {
+  const { load } = report;
   const base = deployedBase(analysis, catalog);
   // A simulation may have refined the report that the rules read, but a variant's report is analytic.
   const before = once(() => reportAt(analysis, load, { mayBePending: true, pathsOf: [], isTrial: true }));
@@ -31,36 +37,27 @@ export function querySolver(
     if (variant === null) return null;
     const meetsLimits = (): boolean =>
       findExceededLimit(base.design, { before: before(), after: variant.report() }, utilizationTarget) === null;
-    return { ...factsOf(variant), meetsLimits };
+    const outage = (): OutageFacts | null => {
+      const consequence = assess(outageOfEffects(analysis, query.effects ?? []));
+      if (consequence === null || !harmsRequests(consequence)) return null;
+      return summarizeOutage({ resolved: analysis.compiled.resolved, report }, consequence);
+    };
+    return { ...factsOf(variant), meetsLimits, outage };
   };
 }
 
-function factsOf({ analysis, solution, loads }: Variant): Omit<ChangedDesign, "meetsLimits"> {
-  const { model, resolved, stationOfNode } = analysis.compiled;
+function factsOf({ analysis, solution, loads }: Variant): Omit<ChangedDesign, "meetsLimits" | "outage"> {
+  const { model, resolved } = analysis.compiled;
   return {
     saturationLoadOf: (id) =>
       analysis.loadIndependent.saturationLoad[nodeIndexOf(resolved, id)] ?? Number.POSITIVE_INFINITY,
-    node: (id) => {
-      const index = nodeIndexOf(resolved, id);
-      const station = solution().stations[stationOfNode[index] ?? -1];
-      const demand = station && loads()[index];
-      return station === undefined || demand === undefined
-        ? null
-        : {
-            ...demand,
-            capacityPerSecond: demand.capacityPerSecond ?? station.capacityPerSecond,
-            arrivalsPerSecond: station.arrivalsPerSecond,
-            utilization: station.utilization,
-            saturated: station.saturated,
-          };
-    },
+    node: (id) => loads()[nodeIndexOf(resolved, id)] ?? null,
     journey: (id) => {
       const journey = solution().journeys[model.journeyIds.indexOf(id)];
-      if (journey === undefined) return null;
-      const { offeredPerSecond, completedPerSecond, distribution } = journey;
+      if (!journey?.outcome) return null;
+      const { outcome, distribution } = journey;
       return {
-        offeredPerSecond,
-        completedPerSecond,
+        outcome,
         latencyMs: (percentile) => (distribution === null ? null : quantile(distribution, percentile / 100)),
       };
     },

@@ -8,11 +8,11 @@ import { descending } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 
 /** Raises each of a managed service's units that's above the utilization target. Null if none is. */
-export function quotaRemedyOf({ quotas = [] }: ResolvedNode, { name, metrics }: NodeFacts): NodeFacts["quotaRemedy"] {
+export function quotaRemedyOf({ quotas = [] }: ResolvedNode, { name, today }: NodeFacts): NodeFacts["quotaRemedy"] {
   const exceeded = quotas
     .map((quota) => ({
       ...quota,
-      utilization: metrics.resources?.find((row) => row.title === quota.title)?.utilization ?? 0,
+      utilization: today.resources?.find((row) => row.title === quota.title)?.utilization ?? 0,
     }))
     .filter(({ utilization }) => utilization > utilizationTarget && Number.isFinite(utilization))
     .sort(descending(({ utilization }) => utilization))

@@ -3,9 +3,10 @@ import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { assumedLimitOf, isRateLimited } from "#src/core/metrics/assumed-limits.ts";
 import { type RiskTopic, type Severity, severities } from "#src/core/results/finding.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { insufficientRedundancyRuleId, lastingHarmRules, outageRules } from "../classify-risk.ts";
@@ -89,7 +90,7 @@ const estimatedRules: ReadonlySet<string> = new Set([
 
 /** The assumption that a capacity risk depends on. */
 export type Assumption =
-  | { readonly type: "capacity" | "cannot-scale" | "quota"; readonly component: NodeFacts; readonly setting: string }
+  | { readonly type: "capacity" | "quota"; readonly component: NodeFacts; readonly setting: string }
   | { readonly type: "partitions"; readonly component: NodeFacts; readonly stream: NodeFacts }
   | { readonly type: "traffic"; readonly component: NodeFacts; readonly call: CallFacts };
 
@@ -140,7 +141,7 @@ export function rateFinding(
     };
   }
   if (component === undefined || record?.guessed === undefined) return { severity: byImpact, assumption: null };
-  if (isRedundant(rule, component, design.load)) return null;
+  if (isRedundant(rule, component)) return null;
   const assumption = assumptionOf(rule, component, record);
   const isTight = rule === "structure.survivors-overloaded" || component.metrics.demandUtilization > utilizationTarget;
   if (assumption === null && headroomRules.has(rule) && isTight)
@@ -257,10 +258,10 @@ function minSeverityOf(
   return isNoticeable && component?.metrics.availabilityFrom !== "service-level" ? "medium" : "low";
 }
 
-function isRedundant(rule: string, { metrics, saturationLoad }: NodeFacts, load: number): boolean {
-  if (rule === "structure.push-overload") return metrics.saturated;
+function isRedundant(rule: string, { metrics, today }: NodeFacts): boolean {
+  if (rule === "structure.push-overload") return metrics.saturatedBy !== null;
   if (!headroomRules.has(rule) || rule === "websocket.connection-limit") return false;
-  return saturationLoad <= load || (metrics.autoSized === true && metrics.offeredUtilization <= utilizationTarget);
+  return isOverloaded(today) || (metrics.autoSized === true && !exceedsTarget(metrics.demandUtilization));
 }
 
 function ceilingWithoutSlo(rule: string, finding: CompleteFinding, design: DesignFacts, isSketch: boolean): Severity {
@@ -281,7 +282,7 @@ function ceilingWithoutSlo(rule: string, finding: CompleteFinding, design: Desig
 }
 
 function assumptionOf(rule: string, component: NodeFacts, record: DesignNode): Assumption | null {
-  const { metrics, role, fixedInstances } = component;
+  const { metrics, role } = component;
   const stream = metrics.autoSized || (metrics.backlog?.idleInstances ?? 0) > 0 ? limitingStream(component) : undefined;
   const setting = assumedLimitOf(record, metrics);
   if (stream !== undefined && (setting !== null || !isConfirmed(stream.definition, "partitions")))
@@ -292,7 +293,7 @@ function assumptionOf(rule: string, component: NodeFacts, record: DesignNode): A
   }
   if (isRateLimited(metrics) || role === "external" || rule === "storage.throttling")
     return { type: "quota", component, setting };
-  return { type: fixedInstances === undefined ? "capacity" : "cannot-scale", component, setting };
+  return { type: "capacity", component, setting };
 }
 
 export function isConfirmed(record: DesignNode, setting: string): boolean {

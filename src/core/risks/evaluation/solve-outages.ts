@@ -1,15 +1,21 @@
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { FailureImpact } from "#src/core/component-api/rules/failure-impact.ts";
 import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts";
-import { minErrorRate } from "#src/core/results/outage-report.ts";
+import type { OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
+import { required } from "#src/core/util/required.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { failsRequests } from "#src/core/what-if/format-what-if.ts";
-import { journeysDownAtBaseline } from "#src/core/what-if/journey-impact.ts";
+import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { OutageCache } from "#src/core/what-if/outage-cache.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { affectedByEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { addedFailuresPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
 import {
   type StructuralFinding,
   type StructuralRule,
@@ -17,35 +23,62 @@ import {
   searchIfNeeded,
 } from "./structural-rule.ts";
 
+export function outageSolver(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+  report: AnalysisReport,
+): StructureContext["assess"] {
+  const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
+  const cache = once(() => new OutageCache(baseline()));
+  return (outage) => cache().recall(outage, () => assessOutage(baseline(), outage));
+}
+
 /** Builds findings from rows of the outage table, so that the two agree. */
 export function solveOutages(
-  { analysis, catalog, report }: StructureContext,
+  { assess }: StructureContext,
   outages: readonly Outage[],
   describe: (consequence: Consequence) => StructuralFinding | null,
 ): ReturnType<StructuralRule["check"]> {
-  const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
-  const outageCache = once(() => new OutageCache(baseline()));
-  const failing = once(() => journeysDownAtBaseline(baseline(), minErrorRate));
-  const isFailing = (journey: string): boolean => failing().includes(journey);
   return searchIfNeeded(
     outages.map((outage) => () => {
-      // If the journeys that the outage can affect already fail, it can't fail more requests.
-      if ([...affectedByEffects(analysis, outage.effects).journeys.keys()].every(isFailing)) return null;
-      const consequence = outageCache().recall(outage, () => assessOutage(baseline(), outage));
+      const consequence = assess(outage);
       return consequence && describe(consequence);
     }),
   );
 }
 
-export function hasErrors(consequence: Consequence): boolean {
-  return consequence.journeys.length > 0 && failsRequests(consequence);
+/** A backlog grows until the repair, so for severity, a request that waits in it weighs as much as a failed one. */
+function harmedFractions(journeys: Consequence["journeys"]): ReadonlyMap<string, number> {
+  return new Map(
+    journeys.filter(isWorse).map(({ id, before, after }) => [id, sharesOf(before).ok - sharesOf(after).ok]),
+  );
 }
 
-/** An outage that fails no journey's requests only delays work. */
+/** Whether more requests fail or wait in a backlog until the repair. */
+export function harmsRequests({ journeys }: Consequence): boolean {
+  return journeys.some(isWorse);
+}
+
+/** An outage that harms no journey's requests only delays work. */
 export function outageImpact(journeys: Consequence["journeys"], minutesPerYear: number): FailureImpact {
-  if (journeys.length === 0) return degrades(minutesPerYear);
-  return fails(
-    minutesPerYear,
-    new Map(journeys.map((each) => [each.id, each.failedPerSecond / each.offeredPerSecond])),
-  );
+  return journeys.length === 0 ? degrades(minutesPerYear) : fails(minutesPerYear, harmedFractions(journeys));
+}
+
+export function summarizeOutage(
+  { resolved, report }: Pick<StructureContext, "resolved" | "report">,
+  consequence: Consequence,
+): OutageFacts {
+  const { journeys, saturated, moreLoaded } = consequence;
+  const demandOf = (id: string): number =>
+    moreLoaded.find(({ node }) => node === id)?.arrivalsAfter ??
+    required(itemById(report.nodes, id), id).demandPerSecond;
+  return {
+    text: describeOutageImpact(resolved.design, consequence),
+    harmed: harmedFractions(journeys),
+    failedPerSecond: addedFailuresPerSecond(consequence),
+    overloaded: saturated
+      .filter(({ blockedBy }) => blockedBy === undefined)
+      .map(({ node, utilization }) => ({ id: node, utilization, arrivalsPerSecond: demandOf(node) }))
+      .sort(descending(({ utilization }) => utilization)),
+  };
 }

@@ -4,6 +4,8 @@ import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/fail
 import type { Finding, Rule, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { ChangedDesign, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import type { Outage } from "#src/core/what-if/outage.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 
 /** A rule that isn't tied to a component type. It checks load, SLOs, or topology. */
 export interface StructuralRule extends Rule {
@@ -22,6 +24,8 @@ export interface StructureContext {
   nameOf(id: string): string;
   /** Solves a variant of the design, so yield first. */
   solve(change: WhatIfQuery): ChangedDesign | null;
+  /** Returns the row of the outage table. This also solves a variant. */
+  assess(outage: Outage): Consequence | null;
 }
 
 interface NodeRule<Result> extends Rule {

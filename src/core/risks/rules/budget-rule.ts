@@ -6,6 +6,7 @@ import type { StructuralRule } from "../evaluation/structural-rule.ts";
 /** The monthly cost at this load exceeds the budget in the requirements. */
 export const budgetRule: StructuralRule = {
   id: "target.budget-missed",
+  reads: "today",
   waitsForReview: false,
   source: "This design's price list and budget.",
   check: ({ resolved, report }) => {

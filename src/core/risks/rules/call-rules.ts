@@ -162,7 +162,7 @@ export const noCircuitBreaker: StructuralRule = {
           worstAvailability: worst.to.metrics.availability,
           worstDownMinutesPerYear: minutesPerYear,
         },
-        impact: `If ${worst.to.name} hangs, ${formatRateOf(Math.min(worst.callsPerSecond, worst.from.metrics.arrivalsPerSecond))} pile up in ${worst.from.name}${waitedFor.length > 0 ? ", and users get no response" : ""}${sloMs > 0 ? ` within the ${formatDurationMs(sloMs)} SLO` : ""}. In ${formatNameList([...callers])}, ${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout, circuit breaker, or fallback.`,
+        impact: `If ${worst.to.name} hangs, ${formatRateOf(Math.min(worst.callsPerSecond, worst.from.metrics.demandPerSecond))} pile up in ${worst.from.name}${waitedFor.length > 0 ? ", and users get no response" : ""}${sloMs > 0 ? ` within the ${formatDurationMs(sloMs)} SLO` : ""}. In ${formatNameList([...callers])}, ${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout, circuit breaker, or fallback.`,
         detection: `Calls from ${worst.from.name} to ${worst.to.name} take more than 10× their normal time.`,
         response: `Restart ${worst.from.name} after ${worst.to.name} recovers.`,
         prevention:

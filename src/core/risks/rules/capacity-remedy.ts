@@ -33,12 +33,12 @@ export function capacityRemedy(
   if (quotaRemedy) return quotaRemedy;
   const context = remedyContextOf(analysis);
   const node = context.node(row.id);
-  const utilization = Math.max(row.offeredUtilization, row.unclippedUtilization);
+  const utilization = row.demandUtilization;
   const need = { ...capacityNeed(node, row, utilization), instances: row.instancesRecommended };
   if (!exceedsTarget(need.utilization) && need.instances === undefined)
     return { prevention: "Add capacity, or reduce the work per request." };
   // Assuming that a vendor has more capacity isn't a fix.
-  const remedy = Number.isFinite(utilization) && !isVendorLimit(node) ? firstRemedy(context, need) : null;
+  const remedy = isVendorLimit(node) ? null : firstRemedy(context, need);
   if (remedy === null) return { prevention: explainLimit(analysis.compiled, row.id, "capacity") };
   const after = need.utilization * remedy.remaining;
   const result = exceedsTarget(after)

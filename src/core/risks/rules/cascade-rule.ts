@@ -2,6 +2,7 @@ import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { maxCallDurationMs, suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
 import {
+  busyFractionOf,
   idleThreadsOf,
   isAlwaysCalled,
   isBlocking,
@@ -26,8 +27,9 @@ const reactionMs = 120_000;
 /** Blocking calls have no circuit breaker, and they exhaust the thread pool before the first hung call times out. */
 export const cascadeRule = nodeRule({
   id: "gateway.cascade",
+  reads: "spare-capacity",
   source: "Nygard 2018, Release It!, ch. 4: cascading failures, blocked threads; Little 1961.",
-  appliesTo: (node) => isBlocking(node) && !node.metrics.saturated,
+  appliesTo: isBlocking,
   check(node) {
     const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
     const calls = node.callees
@@ -42,7 +44,7 @@ export const cascadeRule = nodeRule({
       totalConcurrencyOf(node),
       smallestSlowdown(call),
       // A request blocks on its first call, however many it would make.
-      timeToExhaustionMs(call) * Math.max(1, call.callsPerSecond / node.metrics.arrivalsPerSecond),
+      timeToExhaustionMs(call) * Math.max(1, call.callsPerSecond / node.metrics.demandPerSecond),
     ];
     const isFunction = node.kind === "serverless-function";
     const units = isFunction ? "concurrent executions" : "threads";
@@ -92,8 +94,7 @@ function slowdownToExhaustion(call: CallFacts): number {
  * caller. It never exceeds the slowdown that `database.slow-query` reports.
  */
 function smallestSlowdown(call: CallFacts): number {
-  const { rateLimit, offeredUtilization, utilization } = call.to.metrics;
-  return clamp(1 / (rateLimit === null ? offeredUtilization : utilization), 1, slowdownToExhaustion(call));
+  return clamp(1 / busyFractionOf(call.to), 1, slowdownToExhaustion(call));
 }
 
 function canExhaustThreads(call: CallFacts): boolean {

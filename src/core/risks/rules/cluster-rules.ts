@@ -8,6 +8,7 @@ import { addInstancesFix, setInstancesFix } from "#src/core/component-api/rules/
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import { listNames, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatCount, formatDurationMs, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
@@ -102,19 +103,20 @@ export const idleConsumers = nodeRule({
 /** A topic pushes messages faster than a subscriber can process them, with no queue in between. */
 export const pushOverload = nodeRule({
   id: "structure.push-overload",
+  reads: "today",
   source: "Eugster et al. 2003, The Many Faces of Publish/Subscribe (ACM Computing Surveys 35).",
   check(node) {
     const topics = node.callers.filter(({ from }) => from.kind === "pub-sub").map(({ from }) => from);
-    const { offeredUtilization, capacityPerSecond, arrivalsPerSecond } = node.metrics;
-    if (node.role === "broker" || topics.length === 0 || capacityPerSecond === null || offeredUtilization < 1)
+    const { demandUtilization, capacityPerSecond, demandPerSecond } = node.metrics;
+    if (node.role === "broker" || topics.length === 0 || capacityPerSecond === null || !isOverloaded(node.metrics))
       return null;
-    const lost = 1 - 1 / Math.max(offeredUtilization, 1);
+    const lost = 1 - 1 / Math.max(demandUtilization, 1);
     return {
       nodes: topics,
       budgetImpact: failsConstantly(lost),
       title: `${node.name} is overloaded by messages from ${listNames(topics)}`,
-      evidence: { arrivalsPerSecond, capacityPerSecond, offeredUtilization },
-      impact: `It receives ${formatRateOf(arrivalsPerSecond, "messages")} and can process ${formatRate(capacityPerSecond)}. Pushed messages aren't buffered.`,
+      evidence: { arrivalsPerSecond: demandPerSecond, capacityPerSecond, offeredUtilization: demandUtilization },
+      impact: `It receives ${formatRateOf(demandPerSecond, "messages")} and can process ${formatRate(capacityPerSecond)}. Pushed messages aren't buffered.`,
       detection: `Deliveries to ${node.name} are rejected or time out.`,
       response: "Pause the subscription, and replay the missed messages later.",
       prevention: "Add a dedicated queue between the topic and this subscriber.",

@@ -94,8 +94,9 @@ const contentionMinutesPerYear = 30;
 /** Data stores of different types use the same block storage. */
 export const sharedDisk = nodeRule({
   id: "structure.shared-disk",
+  reads: "spare-capacity",
   source: "Gregg 2020, Systems Performance, ch. 9: disks (citation not verified).",
-  appliesTo: ({ kind, metrics }) => kind === "block-storage" && !metrics.saturated,
+  appliesTo: ({ kind }) => kind === "block-storage",
   check({ id, name, callers, metrics }) {
     const calls = callers
       .filter(({ from, callsPerSecond }) => from.role === "store" && callsPerSecond > 0)
@@ -103,7 +104,7 @@ export const sharedDisk = nodeRule({
     const [busiest] = calls;
     const other = calls.find(({ from }) => from.kind !== busiest?.from.kind);
     if (busiest === undefined || other === undefined || metrics.capacityPerSecond === null) return null;
-    const sparePerSecond = metrics.capacityPerSecond - metrics.arrivalsPerSecond;
+    const sparePerSecond = metrics.capacityPerSecond - metrics.demandPerSecond;
     return {
       nodes: calls.map(({ from }) => from),
       at: [id],

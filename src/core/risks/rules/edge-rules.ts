@@ -2,7 +2,13 @@ import { fails, failsConstantly, minutesAboveLoad } from "#src/core/component-ap
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import {
+  formatDurationMs,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+  formatUtilization,
+} from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 function eachEdge(
@@ -29,8 +35,8 @@ function resourceRule(id: string, resource: keyof typeof resources, isSaturated:
   const { label, prevention } = resources[resource];
   const check = eachEdge((edge, caller, callee) => {
     const usage = edge[resource];
-    if (usage?.saturated !== isSaturated) return null;
-    const { utilization, capacityPerSecond, waitMs, backlogGrowthPerSecond } = usage;
+    if (usage?.state !== (isSaturated ? "overloaded" : "busy")) return null;
+    const { demandUtilization: utilization, capacityPerSecond, waitMs, backlogGrowthPerSecond } = usage;
     const subject = `The ${label} from ${caller} to ${callee}`;
     const evidence = {
       utilization,
@@ -42,14 +48,13 @@ function resourceRule(id: string, resource: keyof typeof resources, isSaturated:
     if (isSaturated)
       return {
         budgetImpact: failsConstantly(),
-        title: `${subject} is saturated`,
+        title: `${subject} is overloaded`,
         evidence,
-        impact: `With ${"size" in usage ? `${formatNumber(usage.size)} connections` : `${formatDurationMs(usage.transmissionMs)} per call`}, it handles ${formatRateOf(capacityPerSecond, "calls")}. Its queue grows by ${formatRateOf(backlogGrowthPerSecond, "calls")}, and latency keeps rising.`,
+        impact: `With ${"size" in usage ? `${formatNumber(usage.size)} connections` : `${formatDurationMs(usage.transmissionMs)} per call`}, it handles ${formatRateOf(capacityPerSecond, "calls")}. Demand is ${formatUtilization(utilization)} of that, so calls queue up.`,
         detection: "The number of calls waiting to be sent keeps growing.",
         response: "Shed load, or make the calls faster.",
         prevention,
       };
-    if (utilization <= utilizationTarget) return null;
     return {
       budgetImpact: fails(minutesAboveLoad(1 / utilization)),
       ...((waitMs.p99 ?? 1) < 1 && { maxSeverity: "low" }),
@@ -61,7 +66,12 @@ function resourceRule(id: string, resource: keyof typeof resources, isSaturated:
       prevention,
     };
   });
-  return { id, source: "Kleinrock 1975, Queueing Systems I.", ...(isSaturated && { waitsForReview: false }), check };
+  return {
+    id,
+    source: "Kleinrock 1975, Queueing Systems I.",
+    ...(isSaturated && { waitsForReview: false, reads: "today" }),
+    check,
+  };
 }
 
 /** Report a circuit breaker only if it rejects more than this fraction of calls. */
@@ -69,6 +79,7 @@ const minRejectedFraction = 0.001;
 
 const breakerOpen: StructuralRule = {
   id: "edge.breaker-open",
+  reads: "today",
   waitsForReview: false,
   source: "Nygard 2018, Release It!: circuit breaker.",
   check: eachEdge(({ circuitBreaker }, caller, callee) => {

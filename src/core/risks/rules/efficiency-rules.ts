@@ -109,6 +109,7 @@ export const objectStorageInPath = nodeRule({
 /** A rate limiter uses fixed windows. */
 export const fixedWindowBurst = nodeRule({
   id: "structure.fixed-window-burst",
+  reads: "today",
   source: "Cloudflare 2017, How we built rate limiting: windows and their edges.",
   check(node) {
     const { rateLimit } = node.metrics;
@@ -159,6 +160,7 @@ const maxPoolFactor = 4;
 /** Total connections to a database exceed 4 × (2 × cores + 1). */
 export const poolSize: StructuralRule = {
   id: "structure.pool-size",
+  reads: "today",
   source: "PostgreSQL wiki, Number Of Database Connections: cores × 2 + effective spindles.",
   check: safeReductions(({ design }) =>
     design.nodes

@@ -27,12 +27,12 @@ export const unknownQuota = hazardRule({
   id: "structure.unknown-quota",
   source,
   check(node) {
-    const { demandPerSecond, rateLimit, saturated } = node.metrics;
+    const { demandPerSecond, rateLimit } = node.metrics;
     const isMetered = node.kind === "external-api" || node.kind === "payment-provider";
     if (!isMetered || rateLimit !== null || node.isSet("capacityPerSecond")) return null;
     const { inputTokens = 0, outputTokens = 0 } = userSettings(node.definition);
     const tokens = Math.round(60 * demandPerSecond * (Number(inputTokens) + Number(outputTokens)));
-    if ((demandPerSecond < typicalQuota && tokens < typicalTokensPerMinute) || saturated) return null;
+    if (demandPerSecond < typicalQuota && tokens < typicalTokensPerMinute) return null;
     const journeys = allRequestsOf(node.visits.map(({ journey }) => journey));
     return {
       budgetImpact: degrades(hangMinutesPerYear, journeys),
@@ -53,6 +53,7 @@ const behindRouter = (node: NodeFacts): NodeFacts =>
 /** A fallback has less capacity than the call that it backs needs, or is a third party with no known quota. */
 export const coldFallback = hazardRule({
   id: "structure.fallback-capacity",
+  reads: "today",
   source,
   check({ callees }) {
     const fallback = callees.find(({ condition }) => condition === "fallback");
@@ -134,9 +135,14 @@ function keyedUnitsOf(node: NodeFacts) {
   if (kind === "stream" && "partitions" in userSettings(node.definition)) {
     const consumers = consumersOf(node).filter(({ to }) => to.role === "server");
     const utilization = Math.max(metrics.demandUtilization, busiest(consumers));
-    const instances = consumers.find(({ to }) => to.metrics.demandUtilization === utilization)?.to.metrics.instances;
+    const consumer = consumers.find(({ to }) => to.metrics.demandUtilization === utilization)?.to;
     const partitions = numericSetting(node, "partitions") ?? 1;
-    return { unit: "partition", count: Math.min(partitions, instances ?? partitions), utilization };
+    return {
+      unit: "partition",
+      count: Math.min(partitions, consumer?.metrics.instances ?? partitions),
+      utilization,
+      consumer,
+    };
   }
   // Copies of a service that each have their own database are cells, so a tenant can't move between them.
   const ownsData = ({ to }: CallFacts): boolean =>
@@ -153,13 +159,15 @@ function keyedUnitsOf(node: NodeFacts) {
 /** Keys are assumed to be even, and one key that adds 15% to the traffic saturates a shard, partition, or cell. */
 export const keySkew = hazardRule({
   id: "structure.key-skew",
+  reads: "spare-capacity",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 6: skewed workloads and hot spots.",
   check(node) {
-    const { unit, count, utilization } = keyedUnitsOf(node);
+    const { unit, count, utilization, consumer } = keyedUnitsOf(node);
     const hotKeyShare = (1 / utilization - 1) / count;
     if (count < 2 || node.role === "replica" || node.isHotShard || !(hotKeyShare > 0 && hotKeyShare <= plausibleSkew))
       return null;
     return {
+      nodes: consumer === undefined ? [] : [consumer],
       budgetImpact: { lost: 1 / count, degraded: 1, minutesPerYear: hangMinutesPerYear },
       title: `One large tenant or hot key can overload a ${unit} of ${node.name}`,
       evidence: { utilization, hotKeyShare },

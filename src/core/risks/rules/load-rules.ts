@@ -6,45 +6,34 @@ import {
   minutesAboveLoad,
   minutesPerAverageYear,
 } from "#src/core/component-api/rules/failure-impact.ts";
-import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
-import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { limitedFractionOf, rejectedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { describePeakBacklog } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
   formatPercent,
   formatRateOf,
+  formatRoughDuration,
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 import { capacityRemedy } from "./capacity-remedy.ts";
-
-/**
- * Whether arrivals exceed throughput. A saturated node behind an upstream bottleneck can run at exactly its capacity.
- */
-function isOverflowing(node: NodeReport): boolean {
-  return node.backlogGrowthPerSecond > 1e-6 * node.arrivalsPerSecond;
-}
 
 /** Report a component only if it rejects more than this fraction of requests. */
 const minRejectedFraction = 0.001;
 
 function rejectsNoticeably(node: NodeReport): boolean {
-  return node.rejectedPerSecond > minRejectedFraction * node.arrivalsPerSecond;
-}
-
-/** Whether the node keeps up only because an upstream bottleneck holds back its traffic. */
-function isHiddenOverload(node: NodeReport): boolean {
-  return isOverloaded(node) && isHeldBack(node) && !node.saturated && !rejectsNoticeably(node);
+  return node.rejectedPerSecond > minRejectedFraction * node.demandPerSecond;
 }
 
 /** Excludes intentional rejections: unauthorized requests, blocked attacks, and users over their quota. */
@@ -52,9 +41,9 @@ function withoutIntendedRejections(design: DesignFacts, node: NodeReport): NodeR
   const settings = itemById(design.nodes, node.id)?.settings;
   const ratio = settings?.["unauthorizedRatio"] ?? settings?.["blockedRatio"] ?? 0;
   const overQuota = sumBy(node.quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
-  const intended = Math.min(node.rejectedPerSecond, overQuota + Number(ratio) * (node.arrivalsPerSecond - overQuota));
+  const intended = Math.min(node.rejectedPerSecond, overQuota + Number(ratio) * (node.demandPerSecond - overQuota));
   const others = node.rejectedPerSecond - intended;
-  return { ...node, rejectedPerSecond: others < 1e-9 * node.arrivalsPerSecond ? 0 : others };
+  return { ...node, rejectedPerSecond: others < 1e-9 * node.demandPerSecond ? 0 : others };
 }
 
 /** Whether most rejected requests were abandoned in the queue. */
@@ -67,11 +56,6 @@ function isMostlyRateLimited({ rateLimit, rejectedPerSecond }: NodeReport): bool
   return rateLimit !== null && rateLimit.rejectedPerSecond > rejectedPerSecond / 2;
 }
 
-/** Whether the node will reach its rate limit before its capacity. */
-function hitsRateLimitFirst({ rateLimit, offeredUtilization }: NodeReport): boolean {
-  return rateLimit !== null && rateLimit.utilization >= offeredUtilization;
-}
-
 /** Whether the node is a proxy without a bounded queue, whose rejections therefore come from ejecting every target. */
 function rejectsByEjection({ compiled }: PreparedAnalysis, report: NodeReport): boolean {
   const { expectations, serving } = compiled.resolved.nodeById.get(report.id) ?? {};
@@ -82,9 +66,9 @@ function rejectsByEjection({ compiled }: PreparedAnalysis, report: NodeReport): 
 }
 
 /** Whether the node is a pooler whose utilization is that of its server pool, which has its own rule. */
-function isLimitedByServerPool({ compiled }: PreparedAnalysis, report: NodeReport): boolean {
-  const pooling = compiled.resolved.nodeById.get(report.id)?.expectations.pooling;
-  return pooling !== undefined && report.unclippedUtilization <= utilizationTarget;
+function isLimitedByServerPool({ compiled }: PreparedAnalysis, { id, callees }: NodeFacts): boolean {
+  const pooling = compiled.resolved.nodeById.get(id)?.expectations.pooling;
+  return pooling !== undefined && callees.some(({ connections }) => exceedsTarget(connections?.demandUtilization ?? 0));
 }
 
 /** Returns the reason that the node can't scale out, or undefined if it can. */
@@ -100,147 +84,142 @@ function hasLongQueue(design: DesignFacts, { id }: NodeReport): boolean {
   return typeof limit === "number" && limit >= 30;
 }
 
-/** Groups the saturated nodes by the node that they block on. */
-const blockedCallersOf = ({ nodes }: AnalysisReport) =>
-  groupBy(
-    nodes.filter((node) => node.saturated),
-    (node) => node.waitsFor,
-  );
-
-/** A component, or a caller that blocks on it, reaches 100% utilization at the current load. */
+/** A component is overloaded, and neither its rejections nor a connection's limit describe that. */
 export const saturated: StructuralRule = {
   id: "structure.saturated",
+  reads: "today",
   waitsForReview: false,
   source: "Kleinrock 1975, Queueing Systems I: without spare capacity a queue has no steady state.",
-  check: (context) => {
-    const { design, report, nameOf } = context;
-    const blockedCallers = blockedCallersOf(report);
-    return report.nodes.flatMap((node) => {
-      if (node.saturatedBy?.resource === "servers")
-        return node.waitsFor === null ? overloadFinding(context, node) : blockedFinding(node, node.waitsFor, nameOf);
-      const callers = blockedCallers.get(node.id)?.map(({ id }) => nameOf(id));
-      if (callers !== undefined || isLimitedByTimeouts(design, node)) return demandFinding(context, node, callers);
-      return isHiddenOverload(node) ? overloadFinding(context, node) : [];
-    });
-  },
+  check: (context) =>
+    context.report.nodes
+      .filter(isOverloaded)
+      .filter((node) => {
+        const calls = itemById(context.design.nodes, node.id)?.callees ?? [];
+        const edges = calls.flatMap(({ id }) => itemById(context.report.edges, id) ?? []);
+        const hasOverloadedEdge = edges.some(({ connections, link }) =>
+          [connections, link].some((each) => each && isOverloaded(each)),
+        );
+        const isPooler = context.resolved.nodeById.get(node.id)?.expectations.pooling !== undefined;
+        if (hasOverloadedEdge && (isPooler || !saturates(node.demandUtilization))) return false;
+        if (node.saturatedBy?.resource === "servers") return true;
+        return !reportsRejections(context, withoutIntendedRejections(context.design, node));
+      })
+      .map((node) => overloadFinding(context, node)),
 };
 
 function overloadFinding(context: StructureContext, node: NodeReport): StructuralFinding {
   const name = context.nameOf(node.id);
+  const quoted = quotedLoadOf(context.report, node);
   const { overloadMs = 0, drainMs = null, cycleMs = 1 } = node.peakBacklog ?? {};
   const backloggedFraction = drainMs === null ? 1 : (overloadMs + drainMs) / cycleMs;
   return {
     nodes: [node],
-    // While there's a backlog, every response is too late and counts as failed.
+    // While there's a backlog, every response is too late, which weighs as much as a failure.
     budgetImpact: fails(backloggedFraction * minutesPerAverageYear),
-    title: `${name} is ${isOverflowing(node) || isHeldBack(node) ? "overloaded" : "saturated"}${drainMs === null ? "" : " during peaks"}`,
+    title: `${name} is overloaded${drainMs === null ? "" : " during peaks"}`,
     evidence: {
-      arrivalsPerSecond: node.arrivalsPerSecond,
-      capacityPerSecond: node.capacityPerSecond,
+      arrivalsPerSecond: quoted.demandPerSecond,
+      capacityPerSecond: quoted.capacityPerSecond,
+      askedUtilization: quoted.demandUtilization,
       backlogGrowthPerSecond: node.backlogGrowthPerSecond,
     },
-    impact: describeOverload(node, limitsDelivery(context.resolved.nodeById.get(node.id))),
-    detection: `${name} is always busy, and its queue is growing${node.saturated ? "" : " once the upstream bottleneck is fixed"}.`,
+    impact: [describeDemand(context.report, node), ...describeQueues(context, node)].join(" "),
+    detection: `${name} is always busy, and its latency keeps rising.`,
     response: `Shed load upstream${scalingBlockerOf(context.design, node) === undefined ? " or add instances" : ""}.`,
     ...capacityRemedy(context, node),
   };
 }
 
-function describeOverload(node: NodeReport, isDispatcher: boolean): string {
-  const [arrivals, capacity] = [formatRateOf(node.demandPerSecond), formatRateOf(node.capacityPerSecond)];
-  const peak = describePeakBacklog(node);
-  if (peak !== null) return `It receives ${arrivals} at peak but can handle only ${capacity}. ${peak}`;
-  if (isHeldBack(node))
-    return `Demand is ${arrivals}, but it can handle only ${capacity}. An upstream bottleneck holds back some of that traffic.${describeBacklogGrowth(node)}`;
-  if (!isOverflowing(node))
-    return `It receives ${arrivals}, which is its entire capacity, so its queue grows without bound.`;
-  if (isDispatcher)
-    return `It accepts ${arrivals} but dispatches only ${capacity}. Its backlog grows by ${formatCount(Math.round(node.backlogGrowthPerSecond * 3600))} messages/hour.`;
-  return node.backlog === null
-    ? `It receives ${arrivals} but can handle only ${capacity}. Its queue grows by ${formatRateOf(node.backlogGrowthPerSecond)}, and latency rises without bound.`
-    : `It receives ${arrivals} but can handle only ${capacity}.${describeBacklogGrowth(node)}`;
+/** A database shares a card with its replicas, and that card has the utilization of the busier of the two. */
+function quotedLoadOf({ nodes }: AnalysisReport, node: NodeReport): NodeReport {
+  const card = itemById(withReplicaLoads(nodes), ownerId(node.id));
+  return card?.demandUtilization === node.demandUtilization ? card : node;
 }
 
-/** Describes how fast a consumer's backlog grows, or returns an empty string if it doesn't. */
-function describeBacklogGrowth(node: NodeReport): string {
-  if (node.peakBacklog !== undefined) return ` ${describePeakBacklog(node)}`;
-  const perHour = Math.round((node.backlog?.growthPerSecond ?? 0) * 3600);
-  return perHour > 0 ? ` Its backlog grows by ${formatCount(perHour)} messages/hour.` : "";
+function describeDemand(report: AnalysisReport, node: NodeReport): string {
+  const quoted = quotedLoadOf(report, node);
+  const demand = formatRateOf(quoted.demandPerSecond);
+  const utilization = formatUtilization(quoted.demandUtilization);
+  const capacity = formatRateOf(quoted.capacityPerSecond);
+  const hasReplicas = itemById(report.nodes, replicaSetId(ownerId(node.id))) !== undefined;
+  const part = ownerId(node.id) === node.id ? "the primary alone" : "the replicas alone";
+  const scope = quoted === node ? part : "the primary and its replicas";
+  const subject = hasReplicas ? `Demand on ${scope}` : "Demand";
+  if (quoted.capacityPerSecond === null) return `${subject} is ${demand}.`;
+  return `${subject} is ${demand}, or ${utilization} of the ${capacity} capacity.`;
 }
 
-/** Reports an overloaded node whose own queue stays short, because its `callers` block on it or else time out. */
-function demandFinding(context: StructureContext, node: NodeReport, callers?: readonly string[]): StructuralFinding {
-  const name = context.nameOf(node.id);
-  const effect = callers
-    ? `${formatNameList(callers)} ${callers.length === 1 ? "blocks" : "block"} on it, so requests queue there${node.peakBacklog === undefined ? " without bound." : `. ${describePeakBacklog(node)}`}`
-    : `Requests queue for ${formatDurationMs(node.waitMs.mean)}, and only caller timeouts limit the queue.`;
-  return {
-    nodes: [node],
-    budgetImpact: callers ? failsConstantly() : { ...failsConstantly(1 - 1 / node.unclippedUtilization), degraded: 1 },
-    title: `${name} is overloaded`,
-    evidence: { askedUtilization: node.demandUtilization, capacityPerSecond: node.capacityPerSecond },
-    impact: `Demand is ${formatUtilization(node.demandUtilization)} of its capacity. ${effect}`,
-    detection: `${name} is almost always busy, and ${callers ? "all of its callers' threads are busy" : "calls to it time out"}.`,
-    response: "Shed load upstream, or reduce the work on this component.",
-    ...capacityRemedy(context, node),
-  };
+/** Says where the excess waits: at the node, or at the callers that block on it. */
+function describeQueues(context: StructureContext, node: NodeReport): readonly string[] {
+  const { report, resolved, nameOf } = context;
+  const blocked = report.nodes.filter(({ state, blockedBy }) => state === "blocked" && blockedBy === node.id);
+  const names = formatNameList(blocked.map(({ id }) => nameOf(id)));
+  const backlogs = [node, ...blocked].flatMap((each) => {
+    const hasMessages = each.backlog !== null || limitsDelivery(resolved.nodeById.get(each.id));
+    const growth = each.backlog?.growthPerSecond ?? each.backlogGrowthPerSecond;
+    const subject = each === node ? "Its backlog" : `The backlog of ${nameOf(each.id)}`;
+    const rate = hasMessages ? `${formatCount(Math.round(growth * 3600))} messages/hour` : formatRateOf(growth);
+    return describePeakBacklog(each) ?? (growth > 1e-6 * each.demandPerSecond ? `${subject} grows by ${rate}.` : []);
+  });
+  const losesAfterMs = node.peakBacklog === undefined ? (node.backlog?.losesAfterMs ?? null) : null;
+  return [
+    ...(node.retryZone === "unstable" ? ["Retries add to that load."] : []),
+    ...(blocked.length === 0 ? [] : [`It blocks ${names}.`]),
+    ...backlogs.slice(0, 1),
+    ...(losesAfterMs === null
+      ? []
+      : [`It exceeds the broker's retention or size limit in ${formatRoughDuration(losesAfterMs / 1000)}.`]),
+  ];
 }
 
-function isLimitedByTimeouts(design: DesignFacts, node: NodeReport): boolean {
-  const component = isCappedByTimeouts(node) && !rejectsNoticeably(node) ? itemById(design.nodes, node.id) : undefined;
-  return (
-    component !== undefined &&
-    [...upstreamNodes(component)].some(({ callers }) => callers.some(({ timeoutMs }) => timeoutMs !== null))
-  );
+/** Ignores failures that the scenario injects, and those of a blocked node, whose cause has the risk. */
+function reportsRejections({ analysis }: StructureContext, node: NodeReport): boolean {
+  const { down, errorRatio } = analysis.compiled.state;
+  if (node.state === "blocked" || down.has(node.id) || errorRatio.has(node.id)) return false;
+  return rejectsNoticeably(node) && !rejectsByEjection(analysis, node);
 }
 
-/** Reports no downtime, because the finding for the downstream bottleneck already counts it. */
-function blockedFinding(node: NodeReport, waitsFor: string, nameOf: (id: string) => string): StructuralFinding {
-  const [name, bottleneck] = [nameOf(node.id), nameOf(waitsFor)];
-  return {
-    nodes: [node, waitsFor],
-    title: `${name} is saturated because it blocks on ${bottleneck}`,
-    evidence: { arrivalsPerSecond: node.arrivalsPerSecond, backlogGrowthPerSecond: node.backlogGrowthPerSecond },
-    impact: `Its threads block on ${bottleneck}, so adding threads won't help.${describeBacklogGrowth(node)}`,
-    detection: `All threads in ${name} are busy while its CPU is idle.`,
-    response: `Reduce the load on ${bottleneck}.`,
-    prevention: `Bring ${bottleneck} below ${formatPercent(utilizationTarget)} utilization.${node.resources?.[0]?.quotaType ? "" : ` ${name} then needs ${formatQuantity(node.instancesRecommended ?? node.instances ?? 1, "instance")}.`}`,
-  };
+function describeRejection(node: NodeReport): string {
+  if (isMostlyRateLimited(node)) return "they exceed its rate limit";
+  return isMostlyAbandoned(node) ? "they time out in its queue" : "its queue is full";
 }
 
 /** The rejection rate assumes a lasting peak, but a long enough queue absorbs a real one. */
 function describeAbsorbedPeak(node: NodeReport): string {
-  if (node.peakBacklog?.drainMs == null || node.offeredUtilization <= 1 || isMostlyRateLimited(node)) return "";
+  if (node.peakBacklog?.drainMs == null || !isOverloaded(node) || isMostlyRateLimited(node)) return "";
   return ` That happens only if the peak lasts until the queue is full. ${describePeakBacklog(node)}`;
 }
 
 /** More than 0.1% of requests are rejected or abandoned in the queue. */
 export const rejects: StructuralRule = {
   id: "node.rejects",
+  reads: "today",
   waitsForReview: false,
   source: "Kleinrock 1975, Queueing Systems I: loss in a finite queue.",
   check: (context) => {
-    const { analysis, design, report, nameOf } = context;
-    const { down, errorRatio } = analysis.compiled.state;
-    // Ignore failures that the scenario injects.
-    const isInjected = (id: string): boolean => down.has(id) || errorRatio.has(id);
+    const { design, report, nameOf } = context;
     return report.nodes
       .map((node) => withoutIntendedRejections(design, node))
-      .filter((node) => rejectsNoticeably(node) && !isInjected(node.id) && !rejectsByEjection(analysis, node))
+      .filter((node) => reportsRejections(context, node))
       .map((node) => {
-        const fraction = node.rejectedPerSecond / node.arrivalsPerSecond;
+        const fraction = isMostlyRateLimited(node) ? limitedFractionOf(node) : rejectedFractionOf(node);
+        const rejectedPerSecond = fraction * node.demandPerSecond;
         const { prevention, fix } = capacityRemedy(context, node);
         return {
           nodes: [node],
           budgetImpact: failsConstantly(fraction),
-          title: `${nameOf(node.id)} rejects requests`,
+          title: `${nameOf(node.id)} ${isOverloaded(node) ? "is overloaded" : "rejects requests"}`,
           evidence: {
-            rejectedPerSecond: node.rejectedPerSecond,
-            arrivalsPerSecond: node.arrivalsPerSecond,
+            rejectedPerSecond,
+            arrivalsPerSecond: node.demandPerSecond,
             share: fraction,
-            offeredUtilization: node.offeredUtilization,
+            offeredUtilization: node.demandUtilization,
           },
-          impact: `${isHeldBack(node) ? `Demand is ${formatRateOf(node.demandPerSecond)}, but an upstream bottleneck holds back some of it. ` : ""}Out of ${formatRateOf(node.arrivalsPerSecond)}, ${formatRateOf(node.rejectedPerSecond)} fail because ${isMostlyRateLimited(node) ? "they exceed its rate limit" : isMostlyAbandoned(node) ? "they time out in its queue" : "its queue is full"}.${describeAbsorbedPeak(node)}`,
+          impact: [
+            describeDemand(report, node),
+            `It rejects ${formatRateOf(rejectedPerSecond)}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
+            ...describeQueues(context, node),
+          ].join(" "),
           detection: `${nameOf(node.id)} rejects more than ${formatPercent(minRejectedFraction)} of requests.`,
           response: isMostlyRateLimited(node)
             ? node.limitBasis === "quota"
@@ -248,7 +227,7 @@ export const rejects: StructuralRule = {
               : "Raise the rate limit or burst size, or throttle the callers."
             : `Throttle the callers${scalingBlockerOf(design, node) === undefined ? " or add instances" : ""}.`,
           prevention: isMostlyRateLimited(node)
-            ? `Raise the limit to ${formatRateOf((node.rateLimit?.askedPerSecond ?? 0) / utilizationTarget)} to allow for spikes.`
+            ? `Raise the limit to ${formatRateOf(node.demandPerSecond / utilizationTarget)} to allow for spikes.`
             : prevention,
           ...(fix !== undefined && hasLongQueue(design, node) && !isMostlyRateLimited(node) && { fix }),
           ...itemById(design.nodes, node.id)?.quotaRemedy,
@@ -262,15 +241,11 @@ export const highUtilization: StructuralRule = {
   id: "node.above-safe-line",
   source: "Kleinrock 1975, Queueing Systems I: queueing delay grows as 1 / (1 − ρ).",
   check: (context) => {
-    const { analysis, design, report, nameOf } = context;
-    return report.nodes
-      .filter(
-        (node) =>
-          isAboveUtilizationTarget(design, node) &&
-          !isLimitedByServerPool(analysis, node) &&
-          !hitsRateLimitFirst(node) &&
-          !blockedCallersOf(report).has(node.id),
-      )
+    const { analysis, design, nameOf } = context;
+    return design.nodes
+      .filter((node) => isAboveUtilizationTarget(design, node) && !isLimitedByServerPool(analysis, node))
+      .filter(({ today }) => today.limitBasis === undefined)
+      .map(({ today, metrics }): NodeReport => ({ ...today, waitMs: metrics.waitMs }))
       .map((node) => ({
         nodes: [node],
         budgetImpact: fails(minutesAboveLoad(node.headroom ?? Number.POSITIVE_INFINITY)),
@@ -293,14 +268,15 @@ export const highUtilization: StructuralRule = {
 export const nearRateLimit = nodeRule({
   id: "node.near-rate-limit",
   source: "Nygard 2018, Release It!: service limits are a form of capacity.",
-  check({ name, metrics, quotaRemedy }, { design }) {
-    const { rateLimit, headroom, demandUtilization, demandPerSecond } = metrics;
-    if (rateLimit === null || !hitsRateLimitFirst(metrics) || !isAboveUtilizationTarget(design, metrics)) return null;
-    const { askedPerSecond, ratePerSecond: limitPerSecond } = rateLimit;
+  check(node, { design }) {
+    const { name, today, quotaRemedy } = node;
+    const { rateLimit, headroom, demandUtilization, demandPerSecond, limitBasis } = today;
+    if (rateLimit === null || limitBasis === undefined || !isAboveUtilizationTarget(design, node)) return null;
+    const limitPerSecond = rateLimit.ratePerSecond;
     return {
       budgetImpact: fails(minutesAboveLoad(headroom ?? Number.POSITIVE_INFINITY)),
       title: `${name} is near its rate limit`,
-      evidence: { askedPerSecond, limitPerSecond, utilization: demandUtilization, headroom },
+      evidence: { askedPerSecond: demandPerSecond, limitPerSecond, utilization: demandUtilization, headroom },
       impact: `It receives ${formatRateOf(demandPerSecond)} and allows ${formatRateOf(limitPerSecond)}. Above ${formatLimit(headroom)} the current load, it rejects requests.`,
       detection: `Traffic to ${name} exceeds ${formatPercent(utilizationTarget)} of the limit for five minutes.`,
       response: "Throttle the callers, or request a higher limit.",
@@ -310,13 +286,7 @@ export const nearRateLimit = nodeRule({
   },
 });
 
-function isAboveUtilizationTarget(design: DesignFacts, node: NodeReport): boolean {
-  return (
-    !node.saturated &&
-    !isLimitedByTimeouts(design, node) &&
-    node.offeredUtilization > utilizationTarget &&
-    !isHiddenOverload(node) &&
-    node.blockedBy === undefined &&
-    !rejectsNoticeably(withoutIntendedRejections(design, node))
-  );
+function isAboveUtilizationTarget(design: DesignFacts, { today }: NodeFacts): boolean {
+  const isReported = isOverloaded(today) || rejectsNoticeably(withoutIntendedRejections(design, today));
+  return exceedsTarget(today.demandUtilization) && !isReported;
 }

@@ -51,7 +51,7 @@ export const longTimeoutRule = nodeRule({
 
 /** Returns the number of open calls while the callee hangs (Little's law). */
 const openCallsOf = (call: CallFacts): number =>
-  (Math.min(call.callsPerSecond, call.from.metrics.arrivalsPerSecond) * maxCallDurationMs(call)) / 1000;
+  (Math.min(call.callsPerSecond, call.from.metrics.demandPerSecond) * maxCallDurationMs(call)) / 1000;
 
 function exceededSloMs(call: CallFacts): number | null {
   const { to, retries, hasCircuitBreaker, callsPerSecond } = call;

@@ -18,15 +18,15 @@ export const noConsumerRule = nodeRule({
     if (kind === "pub-sub" && isManaged(node)) return null;
     // A mirror delivers the messages if it has consumers.
     if (node.callees.some(({ mode, to }) => mode === "replication" && consumersOf(to).length > 0)) return null;
-    const messagesPerDay = Math.round(metrics.arrivalsPerSecond * 86_400);
+    const messagesPerDay = Math.round(metrics.demandPerSecond * 86_400);
     // A queue that only collects rare failures may be read by hand.
     if (messagesPerDay === 0) return null;
     return {
       // Other teams often own the consumers of a stream or a topic.
       ...(kind !== "queue" && { maxSeverity: "medium" }),
       title: `${name} has no consumer`,
-      evidence: { messagesPerSecond: metrics.arrivalsPerSecond, messagesPerDay },
-      impact: `Nothing processes its ${formatRateOf(metrics.arrivalsPerSecond, "messages")}. ${formatCount(messagesPerDay)} messages a day pile up or expire unread.`,
+      evidence: { messagesPerSecond: metrics.demandPerSecond, messagesPerDay },
+      impact: `Nothing processes its ${formatRateOf(metrics.demandPerSecond, "messages")}. ${formatCount(messagesPerDay)} messages a day pile up or expire unread.`,
       detection: `${name} delivers no messages while producers still publish.`,
       response: "Start a consumer before the messages expire or the broker fills up.",
       prevention: `Connect ${name} to a worker or service that processes its messages.`,

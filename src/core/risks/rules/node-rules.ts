@@ -17,6 +17,7 @@ const minCapacityGain = 1.01;
  */
 export const retrograde: StructuralRule = {
   id: "node.retrograde",
+  reads: "today",
   source: "Gunther 1993: universal scalability law.",
   check: ({ analysis: { compiled }, report, nameOf }) =>
     compiled.model.stations.flatMap((station) => {

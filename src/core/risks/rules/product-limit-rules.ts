@@ -20,10 +20,10 @@ import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /** Returns the mean execution time, including direct downstream calls and excluding queueing delay. */
 function meanRunMs(node: NodeFacts): number {
-  const { arrivalsPerSecond } = node.metrics;
+  const { demandPerSecond } = node.metrics;
   const calls = node.callees
     .filter(isActiveSyncCall)
-    .map(({ to, callsPerSecond }) => ((to.metrics.residenceMs.mean ?? 0) * callsPerSecond) / arrivalsPerSecond);
+    .map(({ to, callsPerSecond }) => ((to.metrics.residenceMs.mean ?? 0) * callsPerSecond) / demandPerSecond);
   // The calls may run in parallel, so only the longest one is counted.
   return (numericSetting(node, "latencyMs") ?? 0) + Math.max(0, ...calls);
 }
@@ -48,7 +48,7 @@ export const runLimit = nodeRule({
   source: "AWS Lambda Developer Guide: quotas.",
   check(node) {
     const limitMs = numericSetting(node, "longestRunMs");
-    if (limitMs === null || node.metrics.arrivalsPerSecond === 0) return null;
+    if (limitMs === null || node.metrics.demandPerSecond === 0) return null;
     const runMs = p99RunMs(node);
     if (runMs <= limitMs) return null;
     return {

@@ -1,6 +1,6 @@
 import { fails } from "#src/core/component-api/rules/failure-impact.ts";
 import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
-import { callRateOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
+import { busyFractionOf, callRateOf, totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -27,13 +27,14 @@ const backendKinds: ReadonlySet<string> = new Set(["service", "worker", "stream-
  */
 export const reconnectStormRule = nodeRule({
   id: "structure.reconnect-storm",
+  reads: "spare-capacity",
   source: "Nygard 2018, Release It!, ch. 4: dogpile; Brooker 2015, Exponential Backoff and Jitter.",
   check(node) {
     const { id, name, kind, metrics } = node;
     if (kind !== "websocket-gateway" || node.callers.some(({ from }) => from.kind === "rate-limiter")) return null;
     const messageRate = numericSetting(node, "messagesPerConnectionPerSecond");
     const connections = Math.round(
-      messageRate === null ? clientRateOf(node) / assumedMessagesPerSecond : metrics.arrivalsPerSecond / messageRate,
+      messageRate === null ? clientRateOf(node) / assumedMessagesPerSecond : metrics.demandPerSecond / messageRate,
     );
     const [bottleneck, capacityPerSecond] = reconnectCapacityOf(node);
     const jitterMs = numericSetting(node, "reconnectJitterMs") ?? defaultJitterMs;
@@ -67,12 +68,15 @@ function clientRateOf({ callers }: NodeFacts): number {
 
 /** Returns the component that limits new connections, and its rate. Each connection authenticates once. */
 function reconnectCapacityOf(gateway: NodeFacts): readonly [NodeFacts, number] {
-  const { availabilityFrom, utilization } = gateway.metrics;
+  const { availabilityFrom } = gateway.metrics;
   // The provider of a managed gateway handles the handshakes.
   const cores = availabilityFrom === "service-level" ? Number.POSITIVE_INFINITY : totalConcurrencyOf(gateway);
-  let limit: readonly [NodeFacts, number] = [gateway, cores * handshakesPerCorePerSecond * (1 - utilization)];
+  let limit: readonly [NodeFacts, number] = [
+    gateway,
+    cores * handshakesPerCorePerSecond * (1 - busyFractionOf(gateway)),
+  ];
   for (const { to } of gateway.callees) {
-    const spare = (to.metrics.capacityPerSecond ?? Number.POSITIVE_INFINITY) - to.metrics.arrivalsPerSecond;
+    const spare = (to.metrics.capacityPerSecond ?? Number.POSITIVE_INFINITY) - to.metrics.demandPerSecond;
     if (to.kind === "authentication-service" && spare < limit[1]) limit = [to, spare];
   }
   return limit;

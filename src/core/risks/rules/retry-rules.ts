@@ -5,6 +5,7 @@ import { instancesOf, upstreamNodes } from "#src/core/component-api/rules/node-q
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { hasAssumedLimit } from "#src/core/metrics/assumed-limits.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
@@ -32,7 +33,7 @@ function canPileUp(component: NodeFacts): boolean {
   if (!canSaturate(component)) return false;
   const { timeToCollapseSeconds } = component.metrics;
   if (timeToCollapseSeconds !== undefined) return timeToCollapseSeconds !== null;
-  const headroom = 1 / component.metrics.offeredUtilization - 1;
+  const headroom = 1 / component.metrics.demandUtilization - 1;
   const isUnbounded = ({ retries, definition }: CallFacts): boolean => {
     const { cancelOnTimeout = false, retryBudget = Number.POSITIVE_INFINITY } = edgeSettingsOf(definition);
     return retries > 0 && !cancelOnTimeout && Math.min(retries, retryBudget) >= headroom;
@@ -45,12 +46,10 @@ function canPileUp(component: NodeFacts): boolean {
  * capacity.
  */
 function canSaturate(component: NodeFacts): boolean {
-  const { rateLimit, limitBasis, unclippedUtilization } = component.metrics;
+  const { rateLimit, limitBasis } = component.metrics;
   const isKnown = component.role !== "external" || component.isSet("capacityPerSecond");
   // A leaky bucket queues the excess, so calls can still time out.
-  if (rateLimit === null || limitBasis === undefined || rateLimit.policy === "leaky-bucket") return isKnown;
-  // The reported capacity already includes the rate limit, so compare utilizations.
-  return isKnown && rateLimit.utilization <= unclippedUtilization * (1 + 1e-6);
+  return isKnown && (limitBasis === undefined || rateLimit?.policy === "leaky-bucket");
 }
 
 /** The retry budget that Google's SRE book (ch. 21) describes. */
@@ -69,8 +68,10 @@ const stormUtilization = 0.9;
  */
 function stormFixFor(design: DesignFacts, component: NodeFacts): Pick<Finding, "fix"> {
   const { instances, retrySafeUpToLoad, timeToCollapseSeconds } = component.metrics;
+  // A count from an overloaded component would rest on capacity that it doesn't have.
+  const canSize = component.isScalable && !saturates(component.today.demandUtilization);
   const isFrequent = (timeToCollapseSeconds ?? frequentStormSeconds) < frequentStormSeconds;
-  if (isFrequent && component.isScalable && instances !== null && retrySafeUpToLoad !== null)
+  if (isFrequent && canSize && instances !== null && retrySafeUpToLoad !== null)
     return setInstancesFix(component, Math.ceil((instances * design.load) / retrySafeUpToLoad / stormUtilization));
   const retried = [...upstreamNodes(component)].flatMap(({ callers }) =>
     callers.filter(({ retries, hasCircuitBreaker }) => retries > 0 && !hasCircuitBreaker),
@@ -100,6 +101,7 @@ function describeStorm(overload: number, seconds: number, isAssumed: boolean): s
 /** Traffic would exceed a component's capacity if every call used all of its retries. */
 export const potentialRetryStorm = nodeRule({
   id: "structure.retry-storm",
+  reads: "spare-capacity",
   source,
   appliesTo: ({ metrics }) => metrics.retryZone === "vulnerable",
   check(node, { report, design, resolved }) {
@@ -134,19 +136,19 @@ export const potentialRetryStorm = nodeRule({
  */
 export const activeRetryStorm = nodeRule({
   id: "retries.unstable",
+  reads: "today",
   waitsForReview: false,
   source,
   appliesTo: ({ metrics }) => metrics.retryZone === "unstable",
   check(node, { report, design }) {
-    const { arrivalsPerSecond, retryStableUpToLoad: stableUpToLoad } = node.metrics;
-    // Past its saturation load, it's overloaded even without retries.
-    if (report.breakingLoads.some((limit) => limit.node === node.id && limit.load <= report.load) || !canPileUp(node))
-      return null;
+    const { demandPerSecond, demandUtilization, retryStableUpToLoad: stableUpToLoad } = node.metrics;
+    // At its capacity, it's overloaded even without retries.
+    if (saturates(demandUtilization) || node.metrics.state === "blocked" || !canPileUp(node)) return null;
     return {
       budgetImpact: failsConstantly(),
       title: `${node.name} is overloaded by retries`,
-      evidence: { load: report.load, stableUpToLoad, arrivalsPerSecond },
-      impact: `It could handle the original traffic, but retries of timed-out calls raise its load to ${formatRateOf(arrivalsPerSecond)}.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
+      evidence: { load: report.load, stableUpToLoad, demandPerSecond },
+      impact: `It could handle its demand of ${formatRateOf(demandPerSecond)}, but not the retries of timed-out calls.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
       detection: `Calls to ${node.name} time out, and it receives more requests than its callers do.`,
       response: "Disable retries or shed load until the queue drains.",
       prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",

@@ -30,11 +30,11 @@ export const prematureIngress: StructuralRule = {
       if (justification === undefined || call === undefined || other !== undefined || definition.reason !== undefined)
         return [];
       const { to } = call;
-      const { arrivalsPerSecond, monthlyCost, rateLimit } = metrics;
-      const directUtilization = arrivalsPerSecond / (to.metrics.capacityPerSecond ?? 0);
+      const { demandPerSecond, monthlyCost, rateLimit } = metrics;
+      const directUtilization = demandPerSecond / (to.metrics.capacityPerSecond ?? 0);
       const isSmall =
         design.load >= 1 &&
-        arrivalsPerSecond < lowTrafficPerSecond &&
+        demandPerSecond < lowTrafficPerSecond &&
         directUtilization > 0 &&
         directUtilization < utilizationTarget / 2;
       const isSingle =
@@ -43,8 +43,8 @@ export const prematureIngress: StructuralRule = {
       const finding = {
         nodes: [id],
         title: `${name} may not be needed yet`,
-        evidence: { arrivalsPerSecond, utilizationWithout: directUtilization, monthlyCost },
-        impact: `${to.name} could handle these ${formatRateOf(arrivalsPerSecond)} directly. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
+        evidence: { arrivalsPerSecond: demandPerSecond, utilizationWithout: directUtilization, monthlyCost },
+        impact: `${to.name} could handle these ${formatRateOf(demandPerSecond)} directly. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
         detection: `Peak traffic is below ${formatRateOf(lowTrafficPerSecond)}.`,
         prevention: `Remove it unless you need ${justification}. If you do, document that as its reason.`,
       };

@@ -31,6 +31,7 @@ const rebalanceMinutesPerYear = 60;
 /** The busiest shard has 2× the mean load, or 1.25× the mean at 80% utilization or more. */
 export const hotShard: StructuralRule = {
   id: "structure.hot-shard",
+  reads: "today",
   source: "DeCandia et al. 2007, Dynamo (SOSP): load under skewed keys.",
   check: ({ analysis, report, nameOf }) =>
     report.data.sharding

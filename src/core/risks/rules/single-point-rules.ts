@@ -26,19 +26,19 @@ import {
 } from "#src/core/component-api/rules/rule-helpers.ts";
 import { describeSinglePoint, formatAffectedJourney, nearlyAll } from "#src/core/component-api/rules/single-point.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
-import { describeBacklogs, describeLoadImpact, describeUserImpact } from "#src/core/what-if/format-what-if.ts";
+import { describeBacklogs, describeLoadImpact } from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { isProviderRun, lacksSpare, stallsWork } from "#src/core/what-if/single-points.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 import { isSetToOne, mayBeBuffered } from "../evaluation/severity.ts";
-import { hasErrors, solveOutages } from "../evaluation/solve-outages.ts";
+import { harmsRequests, solveOutages, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { isMarginalRate } from "../evaluation/user-impact.ts";
 
@@ -147,7 +147,7 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
   const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
   const journeys = busy.length > 0 ? busy : failing;
   const [worst] = journeys;
-  const overall = `fails ${fraction > nearlyAll ? "all" : `${formatPercent(fraction, { digits: 2 })} of`} requests`;
+  const overall = `fails ${fraction > nearlyAll ? "all" : `${formatShare(fraction)} of`} requests`;
   if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
   const down = journeys.filter(({ errorRate }) => errorRate > nearlyAll);
@@ -166,6 +166,7 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
  */
 const insufficientRedundancy: StructuralRule = {
   id: insufficientRedundancyRuleId,
+  reads: "spare-capacity",
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures.",
   check: (context) => {
@@ -180,7 +181,7 @@ const insufficientRedundancy: StructuralRule = {
     );
     return solveOutages(context, outages, (consequence) =>
       // The retry storm rules report a failover that never recovers.
-      hasErrors(consequence) ? describeFailingOutage(context, consequence) : null,
+      harmsRequests(consequence) ? describeFailingOutage(context, consequence) : null,
     );
   },
 };
@@ -245,18 +246,14 @@ const riskyUtilization = 0.9;
 /** A cheap filter for the outages that are worth solving. */
 function mayFailRequests(node: NodeFacts | undefined, scope: Outage["scope"]): boolean {
   if (node === undefined || !node.visits.some(({ perSecond }) => perSecond > 0)) return false;
-  const { cache, instances, offeredUtilization, rateLimit, failsOver, saturated } = node.metrics;
+  const { cache, instances, demandUtilization, failsOver } = node.metrics;
   const lostFraction = scope === "instance" ? 1 / (instances ?? 1) : 1;
   if (cache !== undefined && mayOverload(node, 1 + (lostFraction * cache.hitRatio) / (1 - cache.hitRatio))) return true;
   // A consumer's outage only delays messages, unless a full queue blocks their producers.
   if (!node.callers.some(({ mode, from }) => mode === "synchronous" || hasBoundedBacklog(from))) return false;
   if (scope !== "instance") return cache === undefined || node.callees.length > 0;
-  if (failsOver || saturated) return false;
-  const busiest = Math.max(
-    offeredUtilization,
-    rateLimit?.utilization ?? 0,
-    ...node.callees.map(({ connections }) => connections?.utilization ?? 0),
-  );
+  if (failsOver) return false;
+  const busiest = Math.max(demandUtilization, ...node.callees.map(({ connections }) => connections?.utilization ?? 0));
   return busiest >= riskyUtilization * (1 - lostFraction);
 }
 
@@ -266,53 +263,34 @@ function hasBoundedBacklog({ role, settings }: NodeFacts): boolean {
 
 function describeFailingOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
   const { resolved, design, report, nameOf } = context;
-  const { loss, saturated, moreLoaded, failedPerSecond } = consequence;
-  const { target, scope, repairMs } = loss;
+  const { target, scope, repairMs } = consequence.loss;
+  const { text, harmed, failedPerSecond, overloaded } = summarizeOutage(context, consequence);
   const component = itemById(design.nodes, target);
   const journeys = consequence.journeys
-    .map(({ id, failedPerSecond: failed, offeredPerSecond }) => ({ id, errorRate: failed / offeredPerSecond }))
-    .filter(({ errorRate }) => errorRate > minErrorRate);
-  const overloaded = saturated.map(({ node, utilization }) => ({
-    id: node,
-    utilization,
-    arrivalsPerSecond:
-      moreLoaded.find((loaded) => loaded.node === node)?.arrivalsAfter ??
-      itemById(report.nodes, node)?.arrivalsPerSecond ??
-      0,
-  }));
+    .filter(({ id }) => harmed.has(id))
+    .map(({ id, after }) => ({ id, errorRate: harmed.get(id) ?? 0, outcome: after }));
   const mtbfHours = component === undefined ? null : numericSetting(component, "mtbfHours");
   const minutesPerYear =
     scope === "instance" && mtbfHours !== null
       ? failureMinutesPerYear(mtbfHours / (component?.metrics.instances ?? 1), (repairMs ?? 0) / 60_000)
       : downtimeMinutes(itemById(report.nodes, target)?.availability ?? 1);
-  // A managed service rejects the excess instead of saturating, and a queue is unbounded at exactly 100%.
-  const throttled = moreLoaded.find(({ utilizationAfter }) => utilizationAfter >= 1);
-  if (overloaded.length === 0 && throttled !== undefined)
-    overloaded.push({
-      id: throttled.node,
-      utilization: throttled.utilizationAfter,
-      arrivalsPerSecond: throttled.arrivalsAfter,
-    });
   const [worst] = overloaded;
   const outage: OutageImpact = {
     unit: scope === "instance" ? "instance" : "component",
     journeys,
     overloaded,
     downtimeMinutesPerYear: minutesPerYear,
-    summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatPercent(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
+    summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatUtilization(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
   };
   const { design: document } = resolved;
   return {
     nodes: [target, ...overloaded],
     at: [target],
-    budgetImpact: fails(minutesPerYear, new Map(journeys.map(({ id, errorRate }) => [id, errorRate]))),
+    budgetImpact: fails(minutesPerYear, harmed),
     title: formatTitle(context, target, outage),
     outageUnderLoad: outage,
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
-    impact: [
-      ...describeLoadImpact(document, consequence).slice(0, 1),
-      ...describeUserImpact(document, consequence),
-    ].join(" "),
+    impact: [...describeLoadImpact(document, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),
     detection: `Failed health checks on ${nameOf(target)}, followed by a rising error rate.`,
     response: `Shed load until ${nameOf(target)} is back.`,
     prevention:
@@ -324,7 +302,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
 }
 
 function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
-  const { id, name, role, settings, metrics } = node;
+  const { id, name, role, settings, today } = node;
   const instances = instancesOf(node);
   if (role === "cache" && settings["copies"] === 1)
     return {
@@ -335,7 +313,7 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
     };
   if (scope !== "instance") return redundancyFix(node);
   // Timeouts or a full queue can fail requests at a count that meets the sizing policy.
-  return setInstancesFix(node, metrics.instancesRecommended ?? instances + 1);
+  return setInstancesFix(node, today.instancesRecommended ?? instances + 1);
 }
 
 export const singlePointRules: readonly StructuralRule[] = [

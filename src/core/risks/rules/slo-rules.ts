@@ -1,11 +1,12 @@
-import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import { downtimeMinutes, fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
+import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
+import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
@@ -58,13 +59,15 @@ function defaultBehind({ name, definition, metrics }: NodeFacts, rejects: boolea
 /** A latency percentile exceeds its SLO. Failed requests count as too slow. */
 export const latencyMissed: StructuralRule = {
   id: "target.latency-missed",
+  reads: "today",
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 4: service level objectives.",
   check: ({ report, design, nameOf }) =>
-    design.journeys.flatMap(({ id, name, targets, answeredRatio }) => {
+    design.journeys.flatMap(({ id, name, targets, outcome }) => {
       const journey = itemById(report.journeys, id);
-      // If the journey is stalled, the overload or outage is reported instead.
-      if (journey === undefined || isStalled(journey) || journey.offeredPerSecond === 0) return [];
+      // The overload or the outage is reported instead.
+      if (journey === undefined || isBacklogged(outcome) || isDown(outcome) || journey.offeredPerSecond === 0)
+        return [];
       if (journey.targets.some(({ isNotEvaluated }) => isNotEvaluated)) return [];
       return targets
         .filter(({ met }) => !met)
@@ -95,7 +98,7 @@ export const latencyMissed: StructuralRule = {
             evidence: { percentile, targetMs: ms, actualMs },
             impact:
               actualMs === null
-                ? `Only ${formatPercent(answeredRatio)} of requests succeed, but the SLO requires ${formatNumber(percentile)}% within ${formatDurationMs(ms)}.`
+                ? `At this load, ${describeOutcome(outcome)}, but the SLO requires ${formatNumber(percentile)}% within ${formatDurationMs(ms)}.`
                 : `Its p${formatNumber(percentile)} latency is ${formatLatency(actualMs, [{ ms }])}, and the SLO is ${formatDurationMs(ms)}.${longest === undefined ? "" : ` The largest contributor is ${longest.what} ${nameOf(longest.node)} (${formatDurationMs(longest.ms)} ${longest.scope}).`}`,
             detection: `The p${formatNumber(percentile)} latency of ${name} exceeds ${formatDurationMs(ms)}.`,
             response: "Reduce traffic, or offload the component with the longest queueing delay.",
@@ -133,27 +136,35 @@ function findLargestCause(
 /** Outages and failed requests at the current load exceed the error budget. */
 export const availabilityMissed: StructuralRule = {
   id: "target.availability-missed",
+  reads: "today",
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 3: error budgets.",
   check: ({ design, report }) =>
-    design.journeys.flatMap(({ id, name, availability, answeredRatio }) => {
+    design.journeys.flatMap(({ id, name, availability, outcome }) => {
       const sloTarget = report.verdict.slos.find(
         (slo) => !slo.met && slo.type === "availability" && slo.journey === id,
       )?.target;
       const journey = itemById(report.journeys, id);
-      if (sloTarget === undefined || journey === undefined || (isStalled(journey) && availability >= sloTarget))
+      if (
+        sloTarget === undefined ||
+        journey === undefined ||
+        ((isBacklogged(outcome) || isDown(outcome)) && availability >= sloTarget)
+      )
         return [];
-      const isOverloaded = availability >= sloTarget;
+      const isCausedByLoad = availability >= sloTarget;
+      const answeredRatio = availability * sharesOf(outcome).ok;
       const known = design.nodes.filter(
         (node) => !hasAssumedSla(node) && !mayBeBuffered(node) && !mayBeReplicaPair(node),
       );
       const hasDefaults = design.nodes.some(
         (node) => node.role !== "source" && !isConfirmed(node.definition, "mtbfHours"),
       );
-      const isAssumed = !isOverloaded && hasDefaults && sumBy(known, (node) => downtimeOf(node, id)) < 1 - sloTarget;
+      const isAssumed = !isCausedByLoad && hasDefaults && sumBy(known, (node) => downtimeOf(node, id)) < 1 - sloTarget;
       const [downMs, allowedMs] = [(1 - availability) * millisecondsPerYear, (1 - sloTarget) * millisecondsPerYear];
       const digits = digitsAgainst(formatDurationMs, downMs, allowedMs);
-      const cause = isOverloaded ? null : findLargestCause(isAssumed ? design.nodes : known, id, availability, digits);
+      const cause = isCausedByLoad
+        ? null
+        : findLargestCause(isAssumed ? design.nodes : known, id, availability, digits);
       // An SLA is a floor, and a managed service usually does much better.
       const margin = cause?.evidence?.["managedService"] === undefined ? marginalMiss : 2;
       const isMarginal = 1 - availability < margin * (1 - sloTarget);
@@ -161,18 +172,18 @@ export const availabilityMissed: StructuralRule = {
         {
           nodes: [],
           at: [id],
-          budgetImpact: fails(downtimeMinutes(steadySuccessRatio(journey)), allRequestsOf([id])),
+          budgetImpact: fails(downtimeMinutes(isCausedByLoad ? answeredRatio : availability), allRequestsOf([id])),
           ...(isAssumed && ({ maxSeverity: isMarginal ? "low" : "medium" } as const)),
           title: `${name} misses its availability SLO${isAssumed ? " at assumed SLAs and failure rates" : ""}`,
           evidence: { availability, answeredRatio, target: sloTarget, ...cause?.evidence },
-          impact: isOverloaded
-            ? `At this load, ${formatJourneyAvailability(report.verdict, journey)} of requests succeed, and the SLO is ${formatPercent(sloTarget)}.`
-            : `Counting only outages, availability is ${formatJourneyAvailability(report.verdict, journey, availability)}, or ${formatDurationMs(downMs, { digits })} of downtime per year. The ${formatPercent(sloTarget)} SLO allows ${formatDurationMs(allowedMs, { digits })}.${cause?.text}`,
+          impact: isCausedByLoad
+            ? `At this load, ${describeOutcome(outcome)}. The SLO is ${formatPercent(sloTarget)}.`
+            : `Counting only outages, availability is ${formatJourneyAvailability(report.verdict, journey)}, or ${formatDurationMs(downMs, { digits })} of downtime per year. The ${formatPercent(sloTarget)} SLO allows ${formatDurationMs(allowedMs, { digits })}.${cause?.text}`,
           detection: `Track the ${name} error rate against its error budget.`,
-          response: isOverloaded
+          response: isCausedByLoad
             ? "Shed load upstream, or offload the overloaded component."
             : "Restore the failed component.",
-          prevention: isOverloaded
+          prevention: isCausedByLoad
             ? "Provision the component that rejects requests for peak load."
             : "Add redundancy to the single points of failure in this journey.",
         },

@@ -2,6 +2,7 @@ import { zoneAvailability } from "#src/core/component-api/outage-settings.ts";
 import { failureMinutesPerYear, minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -43,9 +44,9 @@ function canEndWithinRto(
     return !report.data.recovery.some(({ region, meetsTime }) => region === target && meetsTime === false);
   const node = itemById(design.nodes, target);
   if (node === undefined || node.visits.length === 0) return false;
-  const { failsOver, instances, offeredUtilization } = node.metrics;
+  const { failsOver, instances, demandUtilization } = node.metrics;
   if (failsOver || node.store?.oneLost.remedy === "failover") return true;
-  const canSurvivorsCope = scope === "instance" && offeredUtilization < 1 - 1 / (instances ?? 1);
+  const canSurvivorsCope = scope === "instance" && !saturates(demandUtilization / (1 - 1 / (instances ?? 1)));
   return repairMs !== null && repairMs <= rtoMs && !canSurvivorsCope;
 }
 

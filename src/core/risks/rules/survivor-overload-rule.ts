@@ -9,10 +9,8 @@ import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { instancesOf, isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
-import { recommendInstances, rounding } from "#src/core/engine/sizing/sizing-policy.ts";
+import { recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
-import { evaluateEffects } from "#src/core/what-if/variant.ts";
 import {
   type StructuralFinding,
   type StructuralRule,
@@ -28,36 +26,40 @@ const offlineCountOf = (instances: number): number => Math.max(1, Math.floor(ins
 /** Losing one instance, or 10% of a large fleet, saturates the remaining instances. */
 export const survivorOverloadRule: StructuralRule = {
   id: "structure.survivors-overloaded",
+  reads: "spare-capacity",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures, server overload.",
   check: (context) => {
     const pools = context.design.nodes.filter((node) => {
       const [instances, utilization] = [instancesOf(node), node.metrics.demandUtilization];
-      return instances > 1 && utilization * instances >= instances - offlineCountOf(instances) && isFixedSizePool(node);
+      return (
+        instances > 1 &&
+        saturates((utilization * instances) / (instances - offlineCountOf(instances))) &&
+        isFixedSizePool(node)
+      );
     });
     return searchIfNeeded(pools.map((node) => () => describeOverload(context, node)));
   },
 };
 
-function describeOverload({ analysis, catalog, report }: StructureContext, node: NodeFacts): StructuralFinding | null {
+function describeOverload({ solve }: StructureContext, node: NodeFacts): StructuralFinding | null {
   const { id, name, metrics } = node;
   const [instances, utilization] = [instancesOf(node), metrics.demandUtilization];
   const offline = offlineCountOf(instances);
-  // An instance's capacity can depend on the load on its callees, so solve the outage as the what-if analysis does.
-  const outage = evaluateEffects(analysis, catalog, [{ type: "down", target: id, amount: offline }], report.load);
-  const survivorUtilization = itemById(outage?.loads() ?? [], id)?.demandUtilization;
-  if (survivorUtilization === undefined || survivorUtilization < 1 - rounding) return null;
+  const outage = solve({ effects: [{ type: "down", target: id, amount: offline }] })?.outage();
+  const survivorUtilization = outage?.overloaded.find((each) => each.id === id)?.utilization;
+  if (!outage || survivorUtilization === undefined) return null;
   // If losing one instance causes the overload, it lasts until the repair. Otherwise, assume one incident per year.
   // Either way, add the time spent in traffic spikes.
   const minutesPerYear =
     minutesAboveLoad(1 / utilization) +
-    (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));
-  const neededInstances = metrics.instancesRecommended ?? recommendInstances(utilization * instances);
+    (saturates((utilization * instances) / (instances - 1)) ? oneInstanceDownMinutes(node) : minutesToShedLoad);
+  const neededInstances = node.today.instancesRecommended ?? recommendInstances(utilization * instances);
   return {
     nodes: [id],
     budgetImpact: fails(minutesPerYear),
     title: `Losing ${formatCount(offline)} of the ${formatCount(instances)} instances of ${name} overloads the rest`,
     evidence: { instances, instancesAway: offline, utilization, utilizationOfSurvivors: survivorUtilization },
-    impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Each instance that then fails shifts its load to the others, until all of them are down.`,
+    impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Until the repair, ${outage.text}.`,
     detection: `${name} exceeds ${formatPercent(1 - offline / instances)} utilization.`,
     response: "Shed load upstream, and bring all instances back simultaneously.",
     prevention: `Run ${formatCount(neededInstances)} instances, and have saturated instances reject excess requests instead of failing.`,
@@ -72,10 +74,9 @@ function oneInstanceDownMinutes(node: NodeFacts): number {
 
 /** Whether the instances are interchangeable, serve synchronous requests, and have no autoscaling or rate limit. */
 function isFixedSizePool(node: NodeFacts): boolean {
-  const { saturated, backlog, rateLimit } = node.metrics;
+  const { backlog, rateLimit } = node.metrics;
   return (
     (node.role === "server" || node.role === "router") &&
-    !saturated &&
     backlog === null &&
     rateLimit === null &&
     isSelfHosted(node) &&

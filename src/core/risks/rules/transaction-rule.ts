@@ -96,11 +96,11 @@ function moveAfter({ id, from }: CallFacts, transaction: readonly CallFacts[]): 
 function meanCallMs({ to, networkMs }: CallFacts, seen: Set<CallFacts["to"]>): number {
   if (seen.has(to)) return networkMs;
   seen.add(to);
-  const { residenceMs, arrivalsPerSecond } = to.metrics;
+  const { residenceMs, demandPerSecond } = to.metrics;
   return to.callees
     .filter(isActiveSyncCall)
     .reduce(
-      (sum, next) => sum + (meanCallMs(next, seen) * next.callsPerSecond) / arrivalsPerSecond,
+      (sum, next) => sum + (meanCallMs(next, seen) * next.callsPerSecond) / demandPerSecond,
       networkMs + (residenceMs.mean ?? Number.POSITIVE_INFINITY),
     );
 }

@@ -4,6 +4,7 @@ import { findTightestSlo, isMet, latencySlosOf } from "#src/core/component-api/r
 import type { ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, minOf } from "#src/core/util/collections.ts";
 import {
@@ -117,11 +118,9 @@ function meetsLatencySlos({ targets }: JourneyFacts): boolean {
   return targets.length > 0 && targets.every(isMet);
 }
 
-function failsMore({ id, completedPerSecond, offeredPerSecond }: JourneyFacts, without: ChangedDesign): boolean {
+function failsMore({ id, outcome }: JourneyFacts, without: ChangedDesign): boolean {
   const after = without.journey(id);
-  return (
-    after === null || after.completedPerSecond / after.offeredPerSecond < completedPerSecond / offeredPerSecond - 1e-6
-  );
+  return after === null || sharesOf(after.outcome).ok < sharesOf(outcome).ok - 1e-6;
 }
 
 /** Returns the busiest component whose load rises after the removal, or the first callee if there is none. */

@@ -2,24 +2,22 @@ import { zoneFailures } from "#src/core/compile/results/availability/zone-failur
 import { threeReplicasFix } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, redundancyFix } from "#src/core/component-api/rules/fixes.ts";
-import { isSelfHosted, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
+import { isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { descending, hasKeys, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { descending, hasKeys, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { hasStalls } from "#src/core/what-if/describe-journey-impact.ts";
 import { describeLoadImpact, describeZoneLosses, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { addedHarmPerSecond } from "#src/core/what-if/outcome-change.ts";
 import { soleFailureRates, withRankedLosses } from "#src/core/what-if/sole-failure-rates.ts";
 import { zoneOutageRuleId } from "../classify-risk.ts";
-import { hasErrors, outageImpact } from "../evaluation/solve-outages.ts";
+import { harmsRequests, outageImpact, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type {
   StructuralFinding,
   StructuralRule,
@@ -30,6 +28,7 @@ import type {
 /** A zone count is set, and a zone outage takes down a component or overloads the instances that remain. */
 export const zoneOutageRule: StructuralRule = {
   id: zoneOutageRuleId,
+  reads: "spare-capacity",
   waitsForReview: false,
   source: "Barroso, Hölzle, and Ranganathan 2018, The Datacenter as a Computer, ch. 7: failure domains.",
   check: (context) => (context.resolved.placements === undefined ? [] : findWorstZones(context)),
@@ -49,7 +48,7 @@ function* findWorstZones(context: StructureContext): StructuralSearch {
     yield;
     const consequence = assessOutage(baseline, outage, { mergesFailovers: true });
     if (consequence === null) continue;
-    if (hasErrors(consequence)) found.set(firstZone, describeZoneOutage(context, consequence));
+    if (harmsRequests(consequence)) found.set(firstZone, describeZoneOutage(context, consequence));
     else if (consequence.backlogs.length + consequence.dropped.length > 0 && !delayed.has(firstZone))
       delayed.set(firstZone, describeZoneOutage(context, consequence));
   }
@@ -58,29 +57,33 @@ function* findWorstZones(context: StructureContext): StructuralSearch {
 
 function describeZoneOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
   const { analysis, resolved, catalog, design, report, nameOf } = context;
-  const { loss, journeys, saturated, failedPerSecond } = consequence;
-  const isFailing = hasErrors(consequence);
+  const { loss, journeys, saturated, before } = consequence;
+  const { text, failedPerSecond, overloaded: overloads } = summarizeOutage(context, consequence);
+  const isFailing = harmsRequests(consequence);
   const losses = (loss.zoneLosses ?? []).filter(({ node }) => !isDerivedId(node));
   const stopped = losses.filter(({ isStopped }) => isStopped).map(({ node }) => node);
-  const overloaded = saturated.filter(({ blockedBy }) => blockedBy === undefined).map(({ node }) => node);
+  const overloaded = overloads.map(({ id }) => id);
+  const harmedPerSecond = addedHarmPerSecond(consequence);
   const rateOf = soleFailureRates({ analysis, catalog, load: report.load }, loss.effects);
-  const usual = sumBy(design.journeys, (journey) => journey.offeredPerSecond - journey.completedPerSecond);
   // Rounding keeps ties in design order.
   const percentOfFailures = (id: string): number =>
-    isFailing ? Math.round((100 * (rateOf(id) - usual)) / failedPerSecond) : 0;
+    isFailing ? Math.round((100 * (rateOf(id) - before.failedPerSecond)) / harmedPerSecond) : 0;
+  // An overload can harm requests without failing any, and a stopped component can be harmless.
+  const harmOf = (id: string): number =>
+    Math.max(percentOfFailures(id), isFailing && overloaded.includes(id) ? 0.5 : 0);
   const causes = unique([...stopped, ...overloaded])
     .flatMap((id) => itemById(design.nodes, id) ?? [])
     .filter(({ visits, role, id }) => visits.length > 0 && (role !== "replica" || overloaded.includes(id)))
-    .sort(descending(({ id }) => percentOfFailures(id)));
+    .sort(descending(({ id }) => harmOf(id)));
   const changes = causes
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)
     .filter(([, settings]) => hasKeys(settings));
   const names = formatNameList(changes.map(([id]) => nameOf(id)));
-  const fraction = failedPerSecond / requestRateOf(design);
+  const delay = `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`;
   const [worst] = causes;
   const verb = stopped.includes(worst?.id ?? "") ? "takes down" : "overloads";
   const alike = causes
-    .filter((node) => node === worst || !isFailing || percentOfFailures(node.id) > 0)
+    .filter((node) => node === worst || !isFailing || harmOf(node.id) > 0)
     .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
   const count = (verb === "takes down" ? down : alike).length;
@@ -96,7 +99,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     ...(!isFailing && { maxSeverity: "medium" }),
     evidence: { failedPerSecond },
     impact: [
-      `If ${nameOf(loss.target)} fails, ${isFailing ? `${formatPercent(roundToDigits(fraction, 2), { digits: 2 })} of requests fail${hasStalls(journeys) ? " or stall" : ""}` : `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`}.`,
+      `If ${nameOf(loss.target)} fails, ${isFailing ? text : delay}.`,
       ...describeZoneLosses(resolved.design, { loss: withRankedLosses(loss, percentOfFailures) }),
       ...describeLoadImpact(resolved.design, consequence).slice(0, Math.min(1, saturated.length)),
     ].join(" "),

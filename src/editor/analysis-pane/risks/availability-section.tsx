@@ -2,12 +2,11 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
-import { failsWithoutOutage, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
+import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { formatAvailability } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
@@ -35,16 +34,10 @@ export function AvailabilitySection() {
   if (journey === null) return null;
   const downtime =
     journey.downtimeMinutesPerYear === 0 ? "no expected downtime" : `down ${formatDowntime(journey)} a year`;
-  const hasErrors = failsWithoutOutage(journey);
-  const summary = hasErrors ? `${availability} at this load` : `${availability}, ${downtime}`;
+  const summary = `${availability}, ${downtime}`;
   return (
     <PaneSection id="availability" aside={summary}>
       {design.journeys.size > 1 ? <PaneNote>Journey: {isolateRtl(journeyName(design, journey.id))}</PaneNote> : null}
-      {hasErrors ? (
-        <PaneNote>
-          Outages only: {formatAvailability(journey.availability)}, {downtime}.
-        </PaneNote>
-      ) : null}
       <BlockView blocks={downtimeTable(design, journey)} />
       <RiskDisclosure title="Downtime by journey and cause">
         <AvailabilityDetails journey={journey} />

@@ -1,4 +1,5 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { describeUncheckedRisks } from "#src/core/risks/risk-notes.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -28,8 +29,5 @@ function whyUnknown({
     const isComputing = report === null || reportRevision < modelRevision;
     return isComputing && hasTraffic(design) ? "Computing risks…" : "Risks appear once the design has traffic.";
   }
-  if (report.isUnsolved === true) return "Risks can't be checked at this load.";
-  return report.omitted?.some(({ what }) => what === "risks")
-    ? "None found, but the design is too large to check completely."
-    : null;
+  return describeUncheckedRisks(report);
 }

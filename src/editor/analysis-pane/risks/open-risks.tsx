@@ -10,6 +10,7 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import { isSinglePoint, listedRisks, membersOf, problemOf, type RiskEntry } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, isOverload, openRisks, openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { riskListNote } from "#src/core/risks/risk-notes.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
 import { groupBy } from "#src/core/util/collections.ts";
@@ -43,6 +44,7 @@ export function OpenRisks() {
   const filterName = useSession(({ design }) =>
     nodeFilter !== null && design.nodes.has(nodeFilter.id) ? nodeName(design, nodeFilter.id) : null,
   );
+  const note = useSession(({ report }) => (report === null ? "" : riskListNote(report)));
   const [search, setSearch] = useState("");
   useEffect(() => {
     const ui = uiStore(session);
@@ -91,6 +93,7 @@ export function OpenRisks() {
           <RiskList risks={overloads} />
         </PaneSection>
       )}
+      {note === "" || findings.length === 0 ? null : <PaneNote>{note}</PaneNote>}
       {isFiltered ? null : <SinglePoints findings={findings} />}
       {isFiltered && others.length === 0 ? null : (
         <PaneSection id="other-risks" count={others.length}>
@@ -106,23 +109,25 @@ function splitByCause(entry: RiskEntry): readonly RiskEntry[] {
   return [...groupBy(membersOf(entry), problemOf).values()].flatMap(listedRisks);
 }
 
+function describeNoSinglePoints(findings: readonly Risk[]): string {
+  const acceptedCount = findings.filter(isSinglePoint).length;
+  if (acceptedCount > 0) return `None, except ${acceptedCount} that you accepted.`;
+  if (findings.some(isOverload)) return "None, but the design can't handle this load.";
+  return findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
+    ? "None, but the design can't handle this load after some failures."
+    : "None. Requests succeed after any one instance fails, apart from failover time.";
+}
+
 /** Names the single points of failure. Each links to its risk. */
 function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): ReactElement {
   const session = useSessionCommands();
   const design = useDesign();
   const points = openRisks(findings).filter(isSinglePoint);
   const { rows, more } = usePagedRows(points, pageSize);
-  const acceptedCount = findings.filter(isSinglePoint).length - points.length;
-  const noSinglePoints =
-    acceptedCount > 0
-      ? `None, except ${acceptedCount} that you accepted.`
-      : findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
-        ? "None, but the design can't handle this load after some failures."
-        : "None. Requests succeed after any one instance fails, apart from failover time.";
   return (
     <PaneSection id="spofs" count={points.length}>
       <div className={styles["names"]}>
-        {points.length === 0 ? <NoRisksNote>{noSinglePoints}</NoRisksNote> : null}
+        {points.length === 0 ? <NoRisksNote>{describeNoSinglePoints(findings)}</NoRisksNote> : null}
         {rows.map((risk) => (
           <PaneLink key={findingKey(risk)} onClick={() => showRisk(session, risk)}>
             {nodeName(design, risk.at[0] ?? "")}

@@ -3,6 +3,7 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { listedRisks, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
+import { describeNoRisks, riskListNote } from "#src/core/risks/risk-notes.ts";
 import { formatFix } from "../block-format.ts";
 import { type Blocks, caption, heading, list, type Run, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -18,7 +19,10 @@ export function riskSection(
   // Page one already shows the missed SLOs.
   const candidates = risks.filter(({ rule }) => !rule.startsWith("target."));
   if (candidates.length === 0)
-    return [heading(2, "Risks"), ...text(risks.length === 0 ? "No open risks." : "None besides the missed SLOs.")];
+    return [
+      heading(2, "Risks"),
+      ...text(risks.length === 0 ? describeNoRisks(report) : "None besides the missed SLOs."),
+    ];
   const shown = candidates.slice(0, limit(8));
   const remedyOf = (risk: Risk): string => {
     const index = actions.findIndex(({ riskKeys }) => riskKeys.includes(findingKey(risk)));
@@ -42,6 +46,7 @@ export function riskSection(
         remedyOf(risk),
       ]),
     ),
+    ...caption(riskListNote(report)),
     ...caption(
       shown.length === candidates.length
         ? ""

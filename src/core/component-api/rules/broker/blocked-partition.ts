@@ -12,7 +12,7 @@ export const blockedPartitionRule: FailureRule<BrokerRuleSettings & { readonly p
     if (settings.deliveryGuarantee === "at-most-once") return null;
     // On-demand Kinesis sets `partitions` to its quota. It starts with four shards, and keeps them half utilized.
     const isOnDemand = node.settings["managedService"] === "kinesis" && node.settings["capacityMode"] === "on-demand";
-    const shards = Math.max(4, Math.ceil(node.metrics.arrivalsPerSecond / 500));
+    const shards = Math.max(4, Math.ceil(node.metrics.demandPerSecond / 500));
     const partitions = isOnDemand ? Math.min(shards, settings.partitions) : settings.partitions;
     return consumersOf(node)
       .map(({ to }) => to)

@@ -41,7 +41,7 @@ export const brokerDownRule: FailureRule<BrokerRuleSettings> = {
         machines,
         messageCopies: replicas,
         shareOfPartitionsLost: shareLost,
-        arrivalsPerSecond: metrics.arrivalsPerSecond,
+        arrivalsPerSecond: metrics.demandPerSecond,
       },
       impact:
         shareLost > 0

@@ -1,3 +1,4 @@
+import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
@@ -10,22 +11,22 @@ const maxDrainMs = 3_600_000;
 
 export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
   id: "queue.consumer-lag",
+  reads: "today",
   title: "Consumer lag",
   firesWhen:
     "Consumers need more than an hour to catch up after a one-minute outage, or fall behind without being overloaded themselves.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: slow consumers.",
   check({ node, design }) {
     return consumersOf(node).flatMap(({ to }): readonly Finding[] => {
-      const { backlog, arrivalsPerSecond, capacityPerSecond, instancesNeeded, waitsFor } = to.metrics;
+      const { backlog, demandPerSecond: arrivalsPerSecond, capacityPerSecond, instancesNeeded, waitsFor } = to.metrics;
       if (backlog === null || capacityPerSecond === null) return [];
       const { growthPerSecond, outageMinute } = backlog;
       const isBacklogGrowing = growthPerSecond > 1e-6 * arrivalsPerSecond;
       if (!isBacklogGrowing && (outageMinute.drainMs === null || outageMinute.drainMs <= maxDrainMs)) return [];
       // More consumers wouldn't help, and a nearly saturated dependency has its own finding.
       if (!isBacklogGrowing && backlog.limitedBy !== undefined) return [];
-      // Skip an overloaded consumer, because its overload finding already reports the backlog.
-      if (to.metrics.saturatedBy?.resource === "servers") return [];
-      // If the consumer is blocked on a downstream component, that component's finding reports the impact.
+      // The finding about the overload already reports the backlog.
+      if (isOverloadedOrBlocked(to.metrics)) return [];
       const cause = findById(design.nodes, waitsFor ?? backlog.limitedBy);
       return [
         {

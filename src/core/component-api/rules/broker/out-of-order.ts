@@ -1,7 +1,7 @@
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
-import { totalConcurrencyOf } from "../node-queries.ts";
+import { busyFractionOf, totalConcurrencyOf } from "../node-queries.ts";
 import { nodeFix } from "../rule-helpers.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
 
@@ -17,7 +17,7 @@ export const outOfOrderRule: FailureRule<BrokerRuleSettings> = {
     return parallel.map(({ to }): Finding => {
       const workers = totalConcurrencyOf(to);
       // Two consecutive messages can finish out of order if they're processed concurrently.
-      const overlapProbability = Math.min(1, (to.metrics.utilization * workers) / 2);
+      const overlapProbability = Math.min(1, (busyFractionOf(to) * workers) / 2);
       const pairsPerSecond = to.metrics.completedPerSecond * overlapProbability;
       return {
         title: `${to.name} can process messages from ${node.name} out of order`,

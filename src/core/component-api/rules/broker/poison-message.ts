@@ -1,6 +1,6 @@
 import { formatCount } from "#src/core/util/format.ts";
 import type { FailureRule } from "../failure-rule.ts";
-import { isManaged, totalConcurrencyOf } from "../node-queries.ts";
+import { busyFractionOf, isManaged, totalConcurrencyOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
 import { nodeFix } from "../rule-helpers.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
@@ -32,7 +32,7 @@ export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
     if (worst === undefined) return null;
     const workers = totalConcurrencyOf(worst);
     const serviceMs = worst.metrics.residenceMs.mean;
-    const spare = 1 - Math.min(1, worst.metrics.utilization);
+    const spare = 1 - busyFractionOf(worst);
     const crashesOnly = hasDeadLetterQueue(worst);
     return {
       title: crashesOnly

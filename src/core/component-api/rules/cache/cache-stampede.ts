@@ -4,7 +4,7 @@ import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { ContentSettings } from "../../cached-content.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
-import { instancesOf } from "../node-queries.ts";
+import { busyFractionOf, instancesOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
 import { nodeFix } from "../rule-helpers.ts";
 import { callsOnMiss, hottestKeyFractionOf, meanFetchMs } from "./cache-helpers.ts";
@@ -53,7 +53,7 @@ export const cacheStampedeRule: FailureRule<ContentSettings> = {
 /** Returns the origin's mean number of free concurrency slots, or infinity if there's no origin. */
 function freeOriginSlots(cache: NodeFacts): number {
   const free = callsOnMiss(cache).map(
-    ({ to }) => Number(to.settings["concurrency"]) * instancesOf(to) * (1 - to.metrics.utilization),
+    ({ to }) => Number(to.settings["concurrency"]) * instancesOf(to) * (1 - busyFractionOf(to)),
   );
   return free.length === 0 ? Number.POSITIVE_INFINITY : sum(free);
 }

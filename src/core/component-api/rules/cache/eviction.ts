@@ -35,7 +35,7 @@ export const evictionRule: FailureRule<SizedCache> = {
     if (achievable >= cache.hitRatio - tolerance) return null;
     const enoughBytes = roundUpToNice(neededBytes);
     const factor = (1 - achievable) / (1 - cache.hitRatio);
-    const maxOriginUtilization = maxOf(callsOnMiss(node), ({ to }) => to.metrics.offeredUtilization, 0);
+    const maxOriginUtilization = maxOf(callsOnMiss(node), ({ to }) => to.metrics.demandUtilization, 0);
     return {
       title: `${node.name} has too little memory for a hit ratio of ${formatPercent(cache.hitRatio)}`,
       budgetImpact: fails(maxOriginUtilization === 0 ? 0 : minutesAboveLoad(1 / (maxOriginUtilization * factor))),

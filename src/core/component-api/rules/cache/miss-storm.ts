@@ -1,3 +1,4 @@
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { fails, minutesToShedLoad } from "../failure-impact.ts";
@@ -6,6 +7,7 @@ import { downstreamNodes, lookupsOf, mayOverload } from "../node-queries.ts";
 
 export const missStormRule: FailureRule<object> = {
   id: "cache.miss-storm",
+  reads: "spare-capacity",
   title: "Cache miss storm",
   firesWhen: "A downstream component saturates if the hit ratio drops by half.",
   source: "Nishtala et al. 2013, Scaling Memcache at Facebook: cold clusters and database load.",
@@ -14,13 +16,12 @@ export const missStormRule: FailureRule<object> = {
     if (hitRatio === 0 || !mayOverload(node, (1 - hitRatio / 2) / (1 - hitRatio))) return null;
     const cold = yield* solveWhatIf({ effects: [{ type: "cold", target: node.id }] });
     if (cold === null) return null;
-    // Load is linear in the miss ratio, so interpolate between the warm and the empty cache. Both ignore throttling by
-    // an overloaded upstream node.
+    // Load is linear in the miss ratio, so interpolate between the warm and the empty cache.
     const overloads = unique(lookupsOf(node).flatMap(({ from }) => [...downstreamNodes(from)])).flatMap(
       (downstream) => {
         const warmUtilization = design.load / downstream.saturationLoad;
         const coldUtilization = design.load / cold.saturationLoadOf(downstream.id);
-        if (warmUtilization >= 1 || coldUtilization <= 1) return [];
+        if (saturates(warmUtilization) || !saturates(coldUtilization)) return [];
         const minHitRatio = (hitRatio * (coldUtilization - 1)) / (coldUtilization - warmUtilization);
         return { downstream, minHitRatio, warmUtilization, coldUtilization };
       },
@@ -36,7 +37,7 @@ export const missStormRule: FailureRule<object> = {
       evidence: {
         hitRatio,
         saturatesBelowHitRatio: minHitRatio,
-        utilizationNow: downstream.metrics.offeredUtilization,
+        utilizationNow: downstream.metrics.demandUtilization,
         utilizationAtHalfTheHits: (coldUtilization + warmUtilization) / 2,
       },
       impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change empties the cache, load on ${downstream.name} reaches ${formatMultiple(coldUtilization)} its capacity.`,

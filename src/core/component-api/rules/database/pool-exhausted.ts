@@ -29,6 +29,7 @@ interface LimitedStore {
 
 export const poolExhaustedRule: FailureRule<LimitedStore> = {
   id: "database.pool-exhausted",
+  reads: "today",
   title: "Connection pool exhaustion",
   firesWhen: "A pool averages over 80% utilization, or all client pools together exceed the server's connection limit.",
   source: "Little 1961: connections in use = call rate × time per call.",
@@ -87,8 +88,9 @@ function scalesOut(call: CallFacts): boolean {
 
 function busyPoolFinding(call: CallFacts): Finding | null {
   const { id, from, to, connections } = call;
-  if (connections === null || connections.saturated || connections.utilization <= poolWarningUtilization) return null;
-  const { size, utilization, waitMs } = connections;
+  if (connections === null || connections.state !== "busy" || connections.demandUtilization <= poolWarningUtilization)
+    return null;
+  const { size, demandUtilization: utilization, waitMs } = connections;
   const perInstance = countAtTarget((size * utilization) / instancesOf(from) / poolsIn(call));
   return {
     title: `The connection pool from ${from.name} to ${to.name} is nearly exhausted`,

@@ -1,7 +1,8 @@
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatMultiple, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { fails, minutesAboveLoad } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
-import { isActiveSyncCall, isBlocking, isCappedByTimeouts } from "../node-queries.ts";
+import { isActiveSyncCall, isBlocking } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
 import { nodeFix } from "../rule-helpers.ts";
 
@@ -14,6 +15,7 @@ interface ScannedStore {
 
 export const slowQueryRule: FailureRule<ScannedStore> = {
   id: "database.slow-query",
+  reads: "today",
   title: "Slow queries",
   firesWhen: "The database would saturate if query time doubled, or table scans cause at least 10% of its load.",
   source:
@@ -21,10 +23,10 @@ export const slowQueryRule: FailureRule<ScannedStore> = {
   supersedes: ["node.above-safe-line"],
   check({ node, settings }) {
     const { name, metrics } = node;
-    const { demandUtilization, saturated, waitMs } = metrics;
+    const { demandUtilization, waitMs } = metrics;
     const scans = tableScanFinding(node, settings);
     if (scans !== null) return scans;
-    if (saturated || demandUtilization >= 1 || demandUtilization <= 0.5 || isCappedByTimeouts(metrics)) return null;
+    if (isOverloaded(metrics) || demandUtilization <= 0.5) return null;
     // A quota counts requests and bytes, however long they take.
     if (metrics.limitBasis === "quota") return null;
     const factor = 1 / demandUtilization;

@@ -20,7 +20,7 @@ export const breakingChangeRule = checklistRule<IntegrationSettings>({
   safe: ["pinned"],
   fix: "Pin the API version",
   describe({ node }) {
-    const callsPerSecond = node.metrics.arrivalsPerSecond;
+    const callsPerSecond = node.metrics.demandPerSecond;
     return {
       title: `A breaking change in ${node.name} can break its callers`,
       budgetImpact: fails(breakingChangeMinutesPerYear),

@@ -3,13 +3,14 @@ import type { FailureRule } from "../failure-rule.ts";
 
 export const costOverrunRule: FailureRule<object> = {
   id: "external.cost-overrun",
+  reads: "today",
   title: "Third-party cost overrun",
   waitsForReview: false,
   firesWhen: "Monthly cost exceeds the budget, but wouldn't without calls to this service.",
   source: "The design's price list and budget.",
   supersedes: ["target.budget-missed"],
   check({ node, design }) {
-    const { monthlyCost, arrivalsPerSecond } = node.metrics;
+    const { monthlyCost, demandPerSecond } = node.metrics;
     const budget = design.requirements.monthlyBudget ?? 0;
     if (budget === 0) return null;
     if (monthlyCost === null) return { needs: ["monthlyCost"] };
@@ -23,9 +24,9 @@ export const costOverrunRule: FailureRule<object> = {
         monthlyCostOfCalls: monthlyCost,
         monthlyCost: total,
         monthlyBudget: budget,
-        callsPerSecond: arrivalsPerSecond,
+        callsPerSecond: demandPerSecond,
       },
-      impact: `At a peak of ${formatRateOf(arrivalsPerSecond)}, these calls cost ${formatMoney(monthlyCost)}/month. Only ${formatMoney(remainingBudget)} of the budget remains after other costs.`,
+      impact: `At a peak of ${formatRateOf(demandPerSecond)}, these calls cost ${formatMoney(monthlyCost)}/month. Only ${formatMoney(remainingBudget)} of the budget remains after other costs.`,
       detection: `Daily spend on ${node.name} above ${formatMoney(remainingBudget / 30)}.`,
       response: "Requests aren't affected. Set a spending limit with the provider before the month ends.",
       prevention: "Cache responses, batch calls, or negotiate volume pricing.",

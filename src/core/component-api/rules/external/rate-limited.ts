@@ -1,40 +1,44 @@
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
+import { limitedFractionOf } from "../node-queries.ts";
 
 /** Rejection rates at or below this aren't reported. */
 const minRejectionRate = 0.001;
 
 export const rateLimitedRule: FailureRule<object> = {
   id: "external.rate-limited",
+  reads: "today",
   title: "Third-party rate limiting",
   waitsForReview: false,
   firesWhen: "More than 0.1% of calls exceed the service's quota.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21: handling overload, client quotas.",
-  supersedes: ["node.rejects", "node.near-rate-limit"],
+  supersedes: ["structure.saturated", "node.rejects", "node.near-rate-limit"],
   check({ node }) {
     const { rateLimit } = node.metrics;
     const setting = node.settings["model"] ? "tokensPerMinute" : "rateLimitPerSecond";
     if (rateLimit === null) return node.isSet(setting) ? null : { needs: [setting] };
-    const { askedPerSecond, ratePerSecond, rejectedPerSecond } = rateLimit;
-    if (rejectedPerSecond <= minRejectionRate * askedPerSecond) return null;
-    const shareRefused = rejectedPerSecond / askedPerSecond;
-    // A sufficient quota ends the retries that its rejections cause.
-    const demand = Math.min(askedPerSecond, Math.max(ratePerSecond, node.readsPerSecond + node.writesPerSecond));
+    const shareRefused = limitedFractionOf(node.metrics);
+    if (shareRefused <= minRejectionRate) return null;
+    const { ratePerSecond } = rateLimit;
+    const { demandPerSecond } = node.metrics;
+    const rejectedPerSecond = shareRefused * demandPerSecond;
+    const verb = isOverloaded(node.metrics) ? "is overloaded and rate limits" : "rate limits";
     return {
-      title: `${node.name} rate limits ${formatPercent(shareRefused)} of calls`,
+      title: `${node.name} ${verb} ${formatPercent(shareRefused)} of calls`,
       budgetImpact: failsConstantly(shareRefused),
       evidence: {
-        callsPerSecond: askedPerSecond,
+        callsPerSecond: demandPerSecond,
         quotaPerSecond: ratePerSecond,
         refusedPerSecond: rejectedPerSecond,
         shareRefused,
       },
-      impact: `The service receives ${formatRateOf(askedPerSecond)}, including retries, but its quota is ${formatRateOf(ratePerSecond)}. It rejects ${formatRateOf(rejectedPerSecond)}.`,
+      impact: `Demand is ${formatRateOf(demandPerSecond)}, and its quota is ${formatRateOf(ratePerSecond)}. It rejects ${formatRateOf(rejectedPerSecond)}.`,
       detection: `HTTP 429 responses from ${node.name}, and traffic above ${formatRateOf(utilizationTarget * ratePerSecond)}.`,
       response: "Back off according to Retry-After, and defer non-urgent calls.",
-      prevention: `Raise the quota to ${formatRateOf(demand / utilizationTarget)}, cache responses, batch calls, or pace them with a queue.`,
+      prevention: `Raise the quota to ${formatRateOf(Math.max(demandPerSecond, ratePerSecond) / utilizationTarget)}, cache responses, batch calls, or pace them with a queue.`,
       ...node.quotaRemedy,
     };
   },

@@ -1,6 +1,8 @@
 import { detectionMsOf } from "#src/core/component-api/health-checks.ts";
 import { checksDependencies, type ProxySettings, upstreamHint } from "#src/core/component-api/upstream-settings.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { maxEjected } from "#src/core/engine/model/upstream.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
@@ -35,18 +37,17 @@ const ejectionCascadeRule: FailureRule<ProxySettings> = {
     if (main === undefined || maxEjected(ejection, instances) === 0) return null;
     const edit = { nodeSettings: { [node.id]: { ejectAfterFailures: 0 } } };
     const journeys = node.visits.map(({ journey }) => journey);
-    const isFailing = journeys.some(({ errorRate }) => errorRate >= minLostFraction);
+    const isFailing = journeys.some(({ outcome }) => sharesOf(outcome).failed >= minLostFraction);
     const without = isFailing ? yield* solveWhatIf({ edit }) : null;
     const offered = sumBy(journeys, ({ offeredPerSecond }) => offeredPerSecond);
     const lost = sumBy(
       journeys,
-      ({ id, completedPerSecond }) =>
-        ((without?.journey(id)?.completedPerSecond ?? completedPerSecond) - completedPerSecond) / offered,
+      ({ id, outcome }) =>
+        (outcome.failedPerSecond - (without?.journey(id)?.outcome ?? outcome).failedPerSecond) / offered,
     );
-    const utilizationAfter = (main.to.metrics.offeredUtilization * instances) / (instances - 1);
+    const utilizationAfter = (main.to.metrics.demandUtilization * instances) / (instances - 1);
     const isActive = lost >= minLostFraction;
-    if (!isActive && (main.timeoutMs === null || utilizationAfter < 1 || main.to.metrics.offeredUtilization >= 1))
-      return null;
+    if (!isActive && (main.timeoutMs === null || !saturates(utilizationAfter))) return null;
     const { failures, durationMs } = ejection;
     const trigger = `${failures === 1 ? "One failed request ejects" : `${formatCount(failures)} failed requests eject`} one of the ${formatCount(instances)} instances for ${formatDurationMs(durationMs)}.`;
     return {
@@ -87,17 +88,17 @@ const deepHealthCheckRule: FailureRule<ProxySettings> = {
       (dependenciesByTarget[0] ?? []).filter((callee) =>
         dependenciesByTarget.every((callees) => callees.includes(callee)),
       ),
-      (item) => item.metrics.offeredUtilization,
+      (item) => item.metrics.demandUtilization,
     );
     if (busiestDependency === undefined) return null;
     const [instances, ejectionMs] = [countTargetInstances(node), detectionMsOf(settings)];
-    const { arrivalsPerSecond } = node.metrics;
+    const { demandPerSecond } = node.metrics;
     return {
       title: `If ${busiestDependency.name} slows down, all instances behind ${node.name} fail their health checks`,
       nodes: [busiestDependency, ...targets],
       budgetImpact: fails(hangMinutesPerYear),
-      evidence: { instances, ejectionMs, requestsLostPerSecond: arrivalsPerSecond },
-      impact: `The health checks of all ${formatCount(instances)} instances use the same dependency. If it or the health endpoint is slow, all instances are removed after ${formatDurationMs(ejectionMs)}. ${node.name} doesn't fail open, so all ${formatRateOf(arrivalsPerSecond)} fail, including requests that could succeed.`,
+      evidence: { instances, ejectionMs, requestsLostPerSecond: demandPerSecond },
+      impact: `The health checks of all ${formatCount(instances)} instances use the same dependency. If it or the health endpoint is slow, all instances are removed after ${formatDurationMs(ejectionMs)}. ${node.name} doesn't fail open, so all ${formatRateOf(demandPerSecond)} fail, including requests that could succeed.`,
       detection: `All targets of ${node.name} fail their health checks within one minute.`,
       response: "Disable the health check and suspend automatic instance replacement.",
       prevention:

@@ -1,4 +1,5 @@
-import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { countAtTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -6,6 +7,7 @@ import { instancesOf } from "../node-queries.ts";
 
 export const storageThrottlingRule: FailureRule<object> = {
   id: "storage.throttling",
+  reads: "today",
   title: "Storage throttling",
   waitsForReview: false,
   firesWhen: "The busiest prefix or volume exceeds the provider's request limit.",
@@ -13,16 +15,16 @@ export const storageThrottlingRule: FailureRule<object> = {
   supersedes: ["structure.saturated"],
   check({ node }) {
     const { metrics } = node;
-    const { capacityPerSecond, imbalance, offeredUtilization: busiest } = metrics;
+    const { capacityPerSecond, imbalance, demandUtilization: busiest } = metrics;
     const instances = instancesOf(node);
-    if (capacityPerSecond === null || busiest <= 1) return null;
+    if (capacityPerSecond === null || !isOverloaded(metrics) || !saturates(busiest)) return null;
     const limitPerSecond = (capacityPerSecond * (imbalance?.busiestOverMean ?? 1)) / instances;
     const askedPerSecond = busiest * limitPerSecond;
-    const shareRefused = 1 - 1 / busiest;
+    const shareRefused = Math.max(0, 1 - 1 / busiest);
     const needed = metrics.instancesRecommended ?? countAtTarget(busiest * instances);
     return {
-      title: `${node.name} is throttled by its provider`,
-      budgetImpact: failsConstantly(shareRefused),
+      title: `${node.name} is overloaded at its provider's limit`,
+      budgetImpact: { ...failsConstantly(shareRefused), degraded: 1 },
       evidence: { askedPerSecond, limitPerSecond, shareRefused, instances },
       impact: `${instances > 1 ? `The busiest of ${formatCount(instances)} partitions` : node.name} receives ${formatRateOf(askedPerSecond)}, but the limit is ${formatRateOf(limitPerSecond)}. Excess requests are rejected or queued.`,
       ...adviceFor(node.kind, limitPerSecond, needed),
