@@ -88,9 +88,10 @@ function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): 
     ...journeys.flatMap((journey) => {
       const { id, intervals, latencyMs } = journey;
       const name = journeyName(design, id);
-      const row = (stat: MetricNameOf<"journey">, measured: Measured): Measurement => ({
+      const row = (stat: MetricNameOf<"journey"> | "errorRate", measured: Measured): Measurement => ({
         name,
-        metric: { of: "journey", id, figure: stat },
+        metric:
+          stat === "errorRate" ? { of: "compared-journey", id, figure: stat } : { of: "journey", id, figure: stat },
         measured,
       });
       return [
@@ -104,7 +105,7 @@ function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): 
         const name = nodeName(design, id);
         const busy = { value: utilization, halfWidth95: intervals.utilization };
         return [
-          { name, metric: { of: "work", id, figure: "utilization" }, measured: busy },
+          { name, metric: { of: "compared-node", id, figure: "utilization" }, measured: busy },
           { name, metric: { of: "node", id, figure: "waitMs.mean" }, measured: waitMs.mean },
           { name, metric: { of: "node", id, figure: "residenceMs.p99" }, measured: residenceMs.p99 },
         ];

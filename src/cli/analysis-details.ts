@@ -6,6 +6,7 @@ import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-gues
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
@@ -13,6 +14,7 @@ import { costLineTitle, costOwnerName, formatCostLine } from "#src/core/metrics/
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
+import { formatLoadCaveat } from "#src/core/metrics/text/availability-text.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metrics/text/likely-text.ts";
@@ -20,7 +22,6 @@ import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, inSentence, NO_VALUE } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -55,15 +56,13 @@ function formatBill({ design }: SolvedState, report: AnalysisReport): readonly s
 }
 
 function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
-  const hasHeldBack = nodes.some(isHeldBack);
   const rows = nodes
     .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
     .map((node) => {
       const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
       return {
         Component: nodeName(design, node.id),
-        ...columns("arrivalsPerSecond"),
-        ...(hasHeldBack && columns("demandPerSecond")),
+        ...columns("demandPerSecond"),
         Utilization: cell("utilization", { text: formatNodeUtilization(design, node) }),
         ...columns("waitMs.mean", "residenceMs.p99", "headroom"),
         "Instances for 70%": isVendorScaled(design.nodes.get(node.id)) ? NO_VALUE : cell("instancesNeeded"),
@@ -113,9 +112,12 @@ export function formatDetails(
         })),
       ),
     ),
-    ...(report.journeys.some(({ errorRate, latencyMs }) => (errorRate ?? 0) > 0.01 && latencyMs.p99 !== null)
+    ...(report.journeys.some(
+      ({ outcome, latencyMs }) => outcome && sharesOf(outcome).failed > 0.01 && latencyMs.p99 !== null,
+    )
       ? ["Latencies cover only successful requests, so they can fall if slow requests time out."]
       : []),
+    ...[formatLoadCaveat(report)].filter(Boolean),
     "",
     ...writeText(componentTable(design, report)),
     ...report.nodes.flatMap((node) => describeReplicatedArrivals(design, report, node) ?? []),

@@ -21,6 +21,8 @@ import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { formatDefaultSource } from "#src/core/metrics/definitions/assumptions.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { formatMetric } from "#src/core/metrics/definitions/metric-definition.ts";
 import { bottleneckOf, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
@@ -28,15 +30,15 @@ import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-desi
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikelyLines } from "#src/core/metrics/text/likely-text.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
+import { asIfFixedNote, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { isFailing } from "#src/core/metrics/worst-journey.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount } from "#src/core/risks/open-risks.ts";
 import { describeNoRisks, riskListNote } from "#src/core/risks/risk-notes.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { idsOf, unique } from "#src/core/util/collections.ts";
+import { idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { formatLatency } from "#src/core/util/precision.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import { describeConsequence, formatOutageName, formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
@@ -135,10 +137,17 @@ export function formatAnalysisResponse(
       ({ journey, measured, objective, result, status, outlook }) =>
         `${status === "met" ? "Met" : status}: ${journey}, ${measured} ${objective}: ${result}${outlook && `; ${outlook}`}`,
     ),
-    ...report.journeys.map(
-      ({ id, offeredPerSecond, targets, latencyMs: { p50, p99 }, exactness: { kind, model } }, index, all) =>
-        `${journeyName(design, id)}: ${formatRateOf(offeredPerSecond)}, p50 ${formatLatency(p50, targets)}, p99 ${formatLatency(p99, targets)} (${solutionLabels[kind]}: ${all[index - 1]?.exactness.model === model ? "same model" : model})`,
-    ),
+    ...report.journeys.map((journey, index, all) => {
+      const { kind, model } = journey.exactness;
+      const facts = [
+        formatRateOf(journey.offeredPerSecond),
+        isFailing(report.verdict, journey) && formatOutcome(journey.outcome),
+        `p50 ${formatMetric(journeyMetrics.p50, journey)}`,
+        `p99 ${formatMetric(journeyMetrics.p99, journey)}`,
+      ];
+      const method = all[index - 1]?.exactness.model === model ? "same model" : model;
+      return `${journeyName(design, journey.id)}: ${joinNonEmpty(facts, ", ")} (${solutionLabels[kind]}: ${method})`;
+    }),
     ...describeRefinement(design, report),
     ...formatTrafficWarnings(design),
     ...report.warnings,
@@ -182,9 +191,10 @@ export function formatAnalysisResponse(
     monthlyCost: report.cost.monthlyTotal,
     isCostLowerBound: report.cost.isLowerBound,
     likely: isDetailed ? likely : { ...likely, journeys: undefined, inputs: likely.inputs.slice(0, 1) },
-    journeys: report.journeys.map(({ id, offeredPerSecond, latencyMs: { p50, p99 } }) => ({
+    journeys: report.journeys.map(({ id, offeredPerSecond, outcome, latencyMs: { p50, p99 } }) => ({
       id,
       offeredPerSecond,
+      outcome,
       p50Ms: p50,
       p99Ms: p99,
     })),

@@ -52,7 +52,7 @@ export const analysisOutputs = {
     "object",
     "[p10, p90] or null for maxThroughputPerSecond (with scaling), maxPerSecond (without), monthlyCost, and the worst journey's answeredRatio, availability (outages only), and p99Ms, which excludes overloadChance. Measure inputs[0] next.",
   ),
-  journeys: records(journey),
+  journeys: records({ ...journey, outcome: field(["object", "null"], "okPerSecond, slowPerSecond, failedPerSecond") }),
   risks: records({
     id: field("string", 'If the risk has a fix, pass this in "fixes" of edit_design'),
     severity: field("string", "Severity"),

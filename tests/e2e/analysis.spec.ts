@@ -77,7 +77,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*Overloaded at [\d.]+×/);
     await expect(metricTile(page, "p99 latency")).toContainText("Overloaded");
-    await expect(answer(page)).toContainText("Redirect API is overloaded.");
+    await expect(answer(page)).toContainText(/Redirect API is overloaded, so .+ SLOs?\./);
     await expect(metricTile(page, "Failed requests")).toContainText(/[1-9][\d.]*%/);
     await openSection(page, "Utilization by component");
     const scaleButton = capacityRow(page, "Redirect API").getByRole("button", {

@@ -23,7 +23,7 @@ test("screen readers announce each move of a component and a new answer, but not
 
   await loadSlider(page).press("PageUp");
   const overloads = async () => (await readAnnouncements(page)).filter((text) => text.includes("is overloaded"));
-  await expect.poll(overloads).toEqual([expect.stringMatching(/^Redirect API is overloaded\. It gets/)]);
+  await expect.poll(overloads).toEqual([expect.stringMatching(/^Redirect API is overloaded, so .+ SLOs?\. It gets/)]);
 });
 
 /** Records every text change in a live region, which a screen reader would announce. */

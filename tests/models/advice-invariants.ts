@@ -3,7 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { incrementalReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
@@ -107,7 +107,7 @@ function findFalsePasses({ design, report }: SolvedState, tally: Tally): readonl
     const isUnsteady = report.isUnsolved === true || journey.saturated || blocksForever;
     tally.failing += Number(failsTooMany);
     tally.unsteady += Number(isUnsteady);
-    const isMet = journeySloVerdict(journey) === "met" || (journey.meetsTargets && !isStalled(journey));
+    const isMet = journeySloVerdict(journey) === "met" || (journey.meetsTargets && hasSteadyState(journey));
     if (!isMet || !(failsTooMany || isUnsteady)) return [];
     return [
       `${id} is reported as meeting its SLOs, but ${isUnsteady ? "has no steady state" : "fails too many requests"}`,
@@ -137,7 +137,7 @@ function isWorse(before: SolverJourney, updated: SolverJourney): boolean {
   return (
     (before.meetsTargets && !updated.meetsTargets) ||
     (!before.saturated && before.answeredRatio > 0.001 && updated.saturated) ||
-    steadySuccessRatio(updated) < steadySuccessRatio(before) - 0.001
+    (hasSteadyState(before) && (!hasSteadyState(updated) || updated.answeredRatio < before.answeredRatio - 0.001))
   );
 }
 

@@ -116,7 +116,7 @@ it("the arrival rate is broken down by journey only if the journeys add up to it
     explain(reportOf({ nodes: [client, ["api", "service", serves(1)]], edges: [["client", "api"]], ratePerSecond }), {
       of: "node",
       id: "api",
-      figure: "arrivalsPerSecond",
+      figure: "demandPerSecond",
     }).substituted;
   expect(arrivalsAt(500)).toContain("500/s × 1");
   expect(arrivalsAt(4000)).toContain(`${formatRateOf(4000)} over all incoming connections`);
@@ -131,7 +131,7 @@ it("explains an arrival rate that counts each replica's write", () => {
         operation: "write",
         ratePerSecond: 100,
       }),
-      { of: "node", id: "cache", figure: "arrivalsPerSecond" },
+      { of: "node", id: "cache", figure: "demandPerSecond" },
     ).substituted;
   expect(explainWith(2)).toMatch(/^Callers send 100\/s to cache\. The arrival rate of 200\/s counts .* each replica/);
   expect(explainWith(1)).not.toContain("replica");

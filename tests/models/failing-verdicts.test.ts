@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
@@ -98,7 +98,7 @@ it.each([
   );
   expect(banner).toMatchObject({ label, text: expect.stringMatching(text) });
   expect(report.verdict.passed).toBe(label !== "Fail" && !overloaded);
-  expect(report.verdict.overloaded).toBe(overloaded || report.journeys.some(isStalled));
+  expect(report.verdict.overloaded).toBe(overloaded || !report.journeys.every(hasSteadyState));
   expect(tiles.throughput.status).toBe(label === "Fail" || overloaded ? "missed" : "near");
   expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
   expect(hasOverloadedCard).toBe(overloaded);

@@ -3,6 +3,7 @@ import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts
 import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { circuitBreakerMetrics } from "#src/core/metrics/definitions/circuit-breaker-metrics.ts";
 import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
+import { comparedJourneyMetrics, comparedNodeMetrics } from "#src/core/metrics/definitions/compared-metrics.ts";
 import { costMetrics, edgeCostMetric, journeyCostMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
 import { designMetrics, saturationLoadMetric } from "#src/core/metrics/definitions/design-metrics.ts";
@@ -93,6 +94,7 @@ function bindJourneyMetrics(journey: SolverReport["journeys"][number]): readonly
   const { id, paths, breakdown, targets, closed } = journey;
   return [
     ...bindMetrics("journey", journeyMetrics, journey, { id }),
+    ...bindMetrics("compared-journey", comparedJourneyMetrics, journey, { id }),
     ...bindMetrics("journey-cost", journeyCostMetrics, journey, { id }),
     ...bindMetrics("closed", closedJourneyMetrics, closed, { id }),
     ...paths.flatMap((row, path) => bindMetrics("path", pathMetrics, row, { journey: id, path })),
@@ -105,6 +107,7 @@ function bindNodeMetrics(node: SolverReport["nodes"][number]): readonly BoundMet
   const { id, imbalance, rateLimit, cache, backlog, importance } = node;
   return [
     ...bindMetrics("node", nodeMetrics, node, { id }),
+    ...bindMetrics("compared-node", comparedNodeMetrics, node, { id }),
     ...bindMetrics("work", workloadMetrics, node, { id }),
     ...bindMetrics("imbalance", imbalanceMetrics, imbalance, { id }),
     ...bindMetrics("rate-limit", rateLimitMetrics, rateLimit, { id }),

@@ -134,10 +134,10 @@ describe("metrics", () => {
   it("notes that downtime excludes overload only if requests fail at this load", () => {
     const caveatAt = (ratePerSecond: number) => {
       const text = chain([["worker", "worker"]], { ratePerSecond });
-      return formatLoadCaveat(designOf(text), reportOf(text).report);
+      return formatLoadCaveat(reportOf(text).report);
     };
     expect(caveatAt(50)).toBe("");
-    expect(caveatAt(500)).toBe("This counts only component failures. At this load, j is overloaded.");
+    expect(caveatAt(500)).toBe("Availability counts only outages, and assumes that the overload is fixed.");
   });
 
   it("excludes the same components in the cost tile and in the text", () => {

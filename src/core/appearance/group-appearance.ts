@@ -6,7 +6,6 @@ import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts"
 import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
-import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { ascending, descending, groupBy, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
@@ -126,15 +125,7 @@ export function enteringRate(
   catalog: Catalog,
   id: string,
   rateOf: RateOf,
-  metrics?: ReadonlyMap<string, Pick<NodeCanvasMetrics, "arrivalsPerSecond" | "demandPerSecond">>,
 ): CardMetric | null {
-  // Like the members' cards, this includes the demand that an upstream bottleneck holds back.
-  const demandOf: RateOf = (edgeId) => {
-    const [rate, target] = [rateOf(edgeId), metrics?.get(design.edges.get(edgeId)?.target ?? "")];
-    return rate && target?.arrivalsPerSecond
-      ? rate * Math.max(1, target.demandPerSecond / target.arrivalsPerSecond)
-      : rate;
-  };
   const hidden = design.shown?.hidden;
   const outside = [...design.edges.values()].filter(({ source, target }) => hidden?.has(source) || hidden?.has(target));
   for (const [end, direction] of [
@@ -143,7 +134,7 @@ export function enteringRate(
   ] as const) {
     const edges = [...merged].flatMap(([drawn, all]) => (visible.edges.get(drawn)?.[end] === id ? all : []));
     edges.push(...outside.filter((edge) => shownAs.get(edge[end]) === id));
-    const rate = totalRate(edges, end === "target" ? demandOf : rateOf);
+    const rate = totalRate(edges, rateOf);
     if (rate === null) continue;
     const { value, label } = throughputMetric(rate, rateNounOf(design, catalog, edges));
     return { value, label: `${label} ${direction}` };

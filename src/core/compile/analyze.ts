@@ -41,6 +41,7 @@ import { loadReports } from "./results/load-reports.ts";
 import { mainTimeout } from "./results/main-timeout.ts";
 import { nodeReporter } from "./results/node-reports.ts";
 import { withOmissions } from "./results/omissions.ts";
+import { rankOverloads } from "./results/rank-overloads.ts";
 import { ReportBudget } from "./results/report-budget.ts";
 import { type RetryCollapse, retryCollapse, withCollapseTimes } from "./results/retry-collapse.ts";
 import { sloVerdict } from "./results/slo-verdict.ts";
@@ -304,7 +305,12 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     load: solution.load,
     ...(sizingLoad !== undefined && dependsOnSizingLoad(compiled) && { sizingLoad }),
     ...(!solution.isConverged && { isUnsolved: true as const }),
-    verdict: sloVerdict(compiled, { journeys, nodes, cost: costs.report }, (id) => mainTimeout(solved, id)),
+    verdict: sloVerdict(
+      compiled,
+      { journeys, nodes, cost: costs.report },
+      (id) => mainTimeout(solved, id),
+      rankOverloads(compiled.model, solution, nodes),
+    ),
     loadLimit,
     maxLoad: breaksFirst[0]?.load ?? null,
     maxLoadWithinTargets: isPending ? null : analysis.maxLoadWithinTargets(),

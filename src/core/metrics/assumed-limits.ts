@@ -14,8 +14,8 @@ const limitSettings: Readonly<Record<string, string>> = {
 };
 
 /** Whether a rate limit or connection limit is reached before the capacity is. */
-export function isRateLimited({ rateLimit, unclippedUtilization, offeredUtilization }: NodeHeadline): boolean {
-  return rateLimit !== null && rateLimit.utilization >= Math.min(unclippedUtilization, offeredUtilization);
+export function isRateLimited({ limitBasis }: Pick<NodeHeadline, "limitBasis">): boolean {
+  return limitBasis !== undefined;
 }
 
 /**
@@ -45,6 +45,13 @@ export function assumedLimitOf(node: DesignNode, metrics: NodeHeadline): string 
 export function hasAssumedLimit(design: Design, { nodes }: Pick<HeadlineReport, "nodes">, id: string): boolean {
   const node = design.nodes.get(ownerId(id));
   const metrics = node?.guessed === undefined ? undefined : findById(nodes, id);
-  if (metrics?.limitBasis === "quota" && !metrics.saturated) return false;
+  if (metrics?.limitBasis === "quota") return false;
   return node !== undefined && metrics !== undefined && assumedLimitOf(node, metrics) !== null;
+}
+
+/** Like `hasAssumedLimit`, but also true for a vendor's default quota, which the user's account may not have. */
+export function hasDefaultLimit(design: Design, report: Pick<HeadlineReport, "nodes">, id: string): boolean {
+  if (findById(report.nodes, id)?.limitBasis !== "quota") return hasAssumedLimit(design, report, id);
+  const node = design.nodes.get(ownerId(id));
+  return node?.guessed !== undefined && !Object.values(userSettings(node)).some((value) => typeof value === "number");
 }

@@ -1,15 +1,15 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatThroughput, limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
-import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./text/utilization-text.ts";
+import { formatLimitingResource, type LoadState, loadStateOf } from "./text/utilization-text.ts";
 
 export interface BottleneckRow {
   /** The ID in the report, which can belong to a database's replicas. */
@@ -35,7 +35,11 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
     const node = nodes.get(point.node);
     const resource = formatLimitingResource(design, point, node);
     const name = nodeName(design, point.node);
-    const utilization = utilizationOf(report, point, node);
+    const limiting =
+      point.resource === "servers" || point.resource === "rate-limit"
+        ? node
+        : findById(report.edges, point.edge)?.[point.resource];
+    const utilization = limiting?.demandUtilization ?? 0;
     const isRelieved = rejecting !== undefined && utilization < (0.9 * report.load) / point.load;
     // A saturation point assumes that no request is rejected, so it's exact only up to the first rate limit.
     const isUnknown = isRelieved && point.load > rejecting.load;
@@ -43,9 +47,8 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
       id: point.node,
       name: resource === null ? name : `${name}: ${resource}`,
       utilization,
-      ...(node === undefined
-        ? { state: utilizationState(utilization) }
-        : statusOf(design, { ...node, demandUtilization: utilization })),
+      state: limiting ? loadStateOf(limiting) : "ok",
+      ...(node?.blockedBy !== undefined && { blockedBy: nodeName(design, node.blockedBy) }),
       unthrottledUtilization: isRelieved ? report.load / point.load : null,
       saturatesAtPerSecond: isUnknown ? null : point.load * peakRate,
     };
@@ -58,12 +61,12 @@ export function formatSaturationPoint(
   { saturatesAtPerSecond, utilization }: BottleneckRow,
 ): string {
   return saturatesAtPerSecond === null
-    ? `${utilization > 1 ? "under" : "over"} ${formatRateOf(report.load * peakRateOf(report))}`
+    ? `${saturates(utilization) ? "under" : "over"} ${formatRateOf(report.load * peakRateOf(report))}`
     : formatThroughput(report, saturatesAtPerSecond);
 }
 
 function firstRejecting(report: HeadlineReport): SaturationPointReport | undefined {
-  return limitsOf(report).breakingLoads.find(({ node }) => findById(report.nodes, node)?.exceedsRateLimit);
+  return limitsOf(report).breakingLoads.find(({ node }) => findById(report.nodes, node)?.state === "throttled");
 }
 
 /** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
@@ -74,24 +77,6 @@ function firstToSaturate(report: HeadlineReport, count: number): readonly Satura
     if (!points.has(ownerId(point.node))) points.set(ownerId(point.node), point);
   }
   return [...points.values()];
-}
-
-function statusOf(design: Design, node: NodeLoad): Pick<BottleneckRow, "state" | "blockedBy"> {
-  return {
-    state: loadStateOf(node),
-    ...(node.blockedBy !== undefined && { blockedBy: nodeName(design, node.blockedBy) }),
-  };
-}
-
-function utilizationOf(
-  { edges, load }: HeadlineReport,
-  point: SaturationPointReport,
-  node: NodeLoad | undefined,
-): number {
-  if (point.resource === "servers" || point.resource === "rate-limit") return node?.demandUtilization ?? 0;
-  // A pool's or link's reported utilization stops at 100%, so derive an overload from the saturation load.
-  if (load >= point.load) return load / point.load;
-  return findById(edges, point.edge)?.[point.resource]?.utilization ?? 0;
 }
 
 /** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */

@@ -59,7 +59,7 @@ export function isCallerListed(design: Design, callerId: string): boolean {
 
 /** Whether journeys reach a connection's caller, but all skip it. Standbys and fallbacks are idle on purpose. */
 export function isUnusedEdge(design: Design, edge: DesignEdge, report: EdgeReport | undefined): boolean {
-  if (report?.callsPerSecond !== 0 || report.mode === "replication" || report.condition === "fallback") return false;
+  if (report?.demandPerSecond !== 0 || report.mode === "replication" || report.condition === "fallback") return false;
   if (edge.drawnOnly === true || edge.settings?.["weight"] === 0) return false;
   const uses = edgeUsesOf(design, edge);
   return uses.length > 0 && uses.every(({ calls }) => calls.length === 0);

@@ -28,7 +28,7 @@ export function guessedFlowOf(design: Design, report: Pick<HeadlineReport, "edge
   const senders = marked(unique(journeySources(design)), "rate");
   const { reached, unreached } = report.verdict.coverage;
   const uncalled = marked(reached > 0 ? unreached : [], "caller");
-  const used = report.edges.filter(({ callsPerSecond }) => callsPerSecond > 0);
+  const used = report.edges.filter(({ demandPerSecond }) => demandPerSecond > 0);
   const edges = lookUpAll(design.edges, idsOf(used)).filter(({ unconfirmed }) => unconfirmed);
   const open = [...senders, ...uncalled, ...edges];
   const [, topic] = Object.entries(topics).find(([mark]) => open.some(({ unconfirmed }) => unconfirmed === mark)) ?? [];

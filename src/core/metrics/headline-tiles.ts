@@ -1,7 +1,9 @@
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { isBacklogged, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
@@ -17,7 +19,6 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costsByElement, excludedComponents, excludedCosts, formatBudgetStatus } from "./cost-text.ts";
-import { failedFractionOf, isFailing } from "./failed-requests.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -45,7 +46,8 @@ import {
   passingStatus,
   sortWorstFirst,
 } from "./text/format-verdict.ts";
-import { selectedOrWorstJourney } from "./worst-journey.ts";
+import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
+import { isFailing, selectedOrWorstJourney } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -151,19 +153,21 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
 function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHeadline): MetricTile {
   const subject = journeyName(design, journey.id);
   const { p99 } = journey.latencyMs;
+  const { outcome } = journey;
+  const failed = outcome === null ? 0 : sharesOf(outcome).failed;
   const base = { label: labels.latency, subject, metric: { of: "journey", id: journey.id, figure: "p99" } } as const;
-  if (p99 === null && journey.saturated) {
+  if (p99 === null && isBacklogged(outcome)) {
     const description = "A component on this journey is overloaded, so its queue grows for as long as this load lasts.";
     return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", growing queue", description };
   }
-  if (p99 === null && isStalled(journey)) {
+  if (p99 === null && failed === 1) {
     const description = "Every request of this journey times out or fails.";
     return { ...emptyTile(labels.latency, ", all requests fail"), subject, status: "missed", description };
   }
   if (p99 === null) {
     return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };
   }
-  if (report.verdict.overloaded && report.verdict.failing === undefined && isFailing(report.verdict, journey)) {
+  if (report.verdict.overloads !== undefined && failed > maxErrorRate) {
     const description = `The requests that succeed have a p99 latency of ${formatLatency(p99)}.`;
     return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", requests fail", description };
   }
@@ -204,30 +208,29 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
   const worst = selectedOrWorstJourney(report, null, "availability");
-  if (worst === null || !isFailing(report.verdict, worst)) return null;
-  const value = formatPercent(failedFractionOf(report.journeys), { digits: 2 });
-  const ofWorst = formatPercent(failedFractionOf([worst]), { digits: 2 });
-  const queueing = worst.saturated ? " Requests that wait in a growing queue also count against availability." : "";
+  const total = designOutcome(report.journeys);
+  if (worst === null || total === null || !isFailing(report.verdict, worst)) return null;
+  const value = formatShare(sharesOf(total).failed);
   return {
     label: "Failed requests",
     value,
-    unit: value === ofWorst ? "" : "overall",
+    unit: formatWorstShare(total) === formatWorstShare(worst.outcome) ? "" : "overall",
     status: "missed",
     subject: journeyName(design, worst.id),
-    detail: `, ${ofWorst} fail`,
-    description: `Its availability is ${formatJourneyAvailability(report.verdict, worst)} at this load.${queueing}`,
+    detail: `, ${formatWorstShare(worst.outcome)}`,
+    description: `With all components up, ${describeOutcome(total)}.`,
     metric: { of: "design", figure: "failedFraction" },
   };
 }
 
 function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: JourneyHeadline): MetricTile {
-  const { id, answeredRatio, availability, errorRate } = journey;
+  const { id, availability, outcome } = journey;
   const slo = verdict.slos.find((each) => each.type === "availability" && each.journey === id);
   const tile = {
     label: labels.availability,
     value: formatJourneyAvailability(verdict, journey).replace("over ", `>${UNIT_SPACE}`),
     unit: "",
-    metric: { of: "journey", id, figure: "answeredRatio" },
+    metric: { of: "journey", id, figure: "availability" },
   } as const;
   const name = journeyName(design, id);
   // Without its name, one journey's failures would read as those of the whole design.
@@ -244,9 +247,8 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
   }
   const description = `${name} has no availability SLO.`;
   // Show whichever cause of failed requests is larger.
-  if (errorRate !== null && errorRate > 1 - availability && answeredRatio < availability) {
-    return { ...tile, status: "info", ...named(`Error rate ${formatPercent(errorRate, { digits: 2 })}`), description };
-  }
+  if (outcome !== null && sharesOf(outcome).failed > 1 - availability)
+    return { ...tile, status: "info", ...named(`Another ${formatOutcome(outcome)}`), description };
   const downtime = formatDowntime(journey);
   const text = availability === 1 ? named("No downtime") : named(`Down ${downtime}/year`, `down ${downtime}/yr`);
   return { ...tile, status: "info", ...text, description };

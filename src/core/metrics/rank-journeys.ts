@@ -1,4 +1,4 @@
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
@@ -19,7 +19,7 @@ export function rankJourneys({ report }: { readonly report: AnalysisReport }): r
     if (slo.type !== "budget") appendTo(slosByJourney, slo.journey, slo);
   }
   const badness = ({ journey, slos: [worst] }: RankedJourney): number => {
-    if (isStalled(journey)) return Number.POSITIVE_INFINITY;
+    if (!hasSteadyState(journey)) return Number.POSITIVE_INFINITY;
     return worst === undefined || journey.offeredPerSecond === 0 ? 0 : sloUsage(worst);
   };
   return report.journeys

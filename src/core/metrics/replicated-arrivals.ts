@@ -7,17 +7,18 @@ import { formatRate } from "#src/core/util/format.ts";
 /** A smaller excess can be rounding, because rates are shown with three digits. */
 const minExcess = 1.01;
 
-/** Explains an arrival rate above the rate that callers send. Returns null if the two agree. */
+/** Explains a demand above the rate that callers send. Returns null if the two agree. */
 export function describeReplicatedArrivals(design: Design, { edges }: AnalysisReport, node: NodeReport): string | null {
-  const { id, arrivalsPerSecond, readsPerSecond, units, partitions } = node;
-  const [name, arrivals] = [nodeName(design, id), formatRate(arrivalsPerSecond)];
-  if (readsPerSecond !== undefined)
-    return arrivalsPerSecond > minExcess * readsPerSecond
-      ? `Callers send ${formatRate(readsPerSecond)} to ${name}. The arrival rate of ${arrivals} also counts each write once per replica.`
+  const { id, demandPerSecond, readDemandPerSecond, units, partitions } = node;
+  const name = nodeName(design, id);
+  const demand = formatRate(demandPerSecond);
+  if (readDemandPerSecond !== undefined)
+    return demandPerSecond > minExcess * readDemandPerSecond
+      ? `Callers send ${formatRate(readDemandPerSecond)} to ${name}. The demand of ${demand} also counts each write once per replica.`
       : null;
   if (units * partitions < 2) return null;
-  const sent = sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? edge.callsPerSecond : 0));
-  return sent > 0 && arrivalsPerSecond > minExcess * sent
-    ? `Callers send ${formatRate(sent)} to ${name}. The arrival rate of ${arrivals} counts a request once for each replica or shard that serves it.`
+  const sent = sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? edge.demandPerSecond : 0));
+  return sent > 0 && demandPerSecond > minExcess * sent
+    ? `Callers send ${formatRate(sent)} to ${name}. The demand of ${demand} counts a request once for each replica or shard that serves it.`
     : null;
 }

@@ -1,8 +1,9 @@
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState, maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
+import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { failedFractionOf, isFailing } from "./failed-requests.ts";
 import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
@@ -43,27 +44,32 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
 ): Journey | null {
   const selected = findById(report.journeys, selectedId);
   if (selected !== undefined) return selected;
-  const [{ verdict }, journeys] = [report, headlineJourneys(report, metric)];
-  const worst = worstJourney({ verdict, journeys }, metric);
-  if (metric === "latency" || worst === null || !isFailing(verdict, worst)) return worst;
-  // All overloaded journeys are equally unavailable, even one that fails no requests.
-  const failing = journeys.filter((journey) => isFailing(verdict, journey));
-  return maxBy([worst, ...failing], (journey) => roundToDigits(failedFractionOf([journey]), 2)) ?? worst;
-}
-
-function worstJourney<Journey extends JourneyHeadline>(
-  { verdict, journeys }: JourneyResults<Journey>,
-  metric: Metric,
-): Journey | null {
+  const { verdict } = report;
+  const journeys = headlineJourneys(report, metric);
   const hasSlo = (id: string): number => Number(verdict.slos.some((slo) => slo.type === metric && slo.journey === id));
+  const failedShare = ({ outcome }: Journey): number =>
+    outcome === null ? 0 : roundToDigits(sharesOf(outcome).failed, 6);
   const [failing] = journeys
-    .filter((journey) => isStalled(journey) || (metric === "availability" && journey.id === verdict.failing?.journey))
-    .sort((a, b) => a.answeredRatio - b.answeredRatio || hasSlo(b.id) - hasSlo(a.id));
+    .filter((journey) => (metric === "latency" ? !hasSteadyState(journey) : isFailing(verdict, journey)))
+    .sort((a, b) => failedShare(b) - failedShare(a) || hasSlo(b.id) - hasSlo(a.id));
   if (failing !== undefined) return failing;
   const active = indexById(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0));
   const [slo] = sortWorstFirst(verdict.slos.filter((each) => each.type === metric && active.has(each.journey)));
-  const badness = (journey: JourneyHeadline): number =>
-    metric === "availability" ? 1 - journey.answeredRatio : (journey.latencyMs.p99 ?? 0);
+  const badness = (journey: Journey): number =>
+    metric === "availability" ? 1 - journey.availability + failedShare(journey) : (journey.latencyMs.p99 ?? 0);
   const worst = slo === undefined || slo.type === "budget" ? maxBy(active.values(), badness) : active.get(slo.journey);
   return worst ?? journeys[0] ?? null;
+}
+
+/** Whether a journey's failed or slow requests are a reason that the design doesn't pass. */
+export function isFailing({ failing, overloads = [], slos }: Verdict, journey: JourneyHeadline): boolean {
+  const { id, outcome } = journey;
+  if (outcome === null) return false;
+  return (
+    !hasSteadyState(journey) ||
+    id === failing?.journey ||
+    // During an overload, the verdict names no failing journey.
+    overloads.some(({ journeys }) => journeys.includes(id) || sharesOf(outcome).failed > maxErrorRate) ||
+    slos.some((slo) => slo.type === "availability" && slo.journey === id && slo.outcome !== undefined)
+  );
 }

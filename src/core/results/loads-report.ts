@@ -38,11 +38,6 @@ export function isThrottled({ state }: Pick<NodeDemand, "state">): boolean {
   return state === "throttled";
 }
 
-/** Whether an overload keeps enough requests from the node that its demand and arrival rate read differently. */
-export function isHeldBack({ demandPerSecond, arrivalsPerSecond }: NodeLoad): boolean {
-  return demandPerSecond > 1.005 * arrivalsPerSecond;
-}
-
 /** Per-node traffic and utilization, sent before the full report. The values match that report. */
 export interface LoadsReport {
   readonly load: number;

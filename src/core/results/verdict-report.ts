@@ -1,3 +1,4 @@
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 export type SloResult = { readonly target: number; readonly met: boolean } & (
   | {
       /** A latency SLO, in milliseconds. `actual` is null if latency is unbounded or the journey has no traffic. */
@@ -10,8 +11,16 @@ export type SloResult = { readonly target: number; readonly met: boolean } & (
       /** Set if `actual` is null because too many requests fail. It's the fraction that fails. */
       readonly errorRate?: number;
     }
-  /** Fraction of requests that succeed. */
-  | { readonly type: "availability"; readonly journey: string; readonly actual: number }
+  | {
+      readonly type: "availability";
+      readonly journey: string;
+      /** Fraction of requests that succeed normally. It decides `met`, but views show `outagesOnly`. */
+      readonly actual: number;
+      /** The journey's availability. Omitted if it equals `actual`. */
+      readonly outagesOnly?: number;
+      /** Set if outages alone would meet the SLO, but this outcome misses it. */
+      readonly outcome?: JourneyOutcome | null;
+    }
   /** US dollars per month. `digits` and `isLowerBound` are those of the cost report. */
   | { readonly type: "budget"; readonly actual: number; readonly digits?: number; readonly isLowerBound?: true }
 );
@@ -37,6 +46,9 @@ export interface Coverage {
 
 /** The timeout that fails the most requests of a journey. `caller` and `callee` are node IDs. */
 export type FailingTimeout = Readonly<{ caller: string; callee: string; ms: number }>;
+
+/** An overloaded component, with the IDs of the journeys whose requests it fails or slows. */
+export type Overload = Readonly<{ node: string; journeys: readonly string[] }>;
 
 /** Input that the results leave out. */
 export interface Unread {
@@ -64,6 +76,8 @@ export interface Verdict {
   readonly unread?: Unread;
   /** Demand exceeds a capacity or quota, or a journey completes no requests. This fails the check even without SLOs. */
   readonly overloaded: boolean;
+  /** The one that fails the most requests is first. Omitted if there are none. */
+  readonly overloads?: readonly Overload[];
   /** ID of an edge that closes an infinite loop. The metrics then count one iteration of the loop. */
   readonly unboundedLoopEdge?: string;
   /** Set if random bursts start a retry storm within `minStableSeconds` on average. Names the first component to go. */

@@ -22,14 +22,13 @@ interface JourneyOptions {
   /** The journey as the user sees it, which a simulation may have refined. */
   readonly shown: JourneyReport;
   readonly withBand: boolean;
-  readonly isForText: boolean;
 }
 
 export function journeyRanges(
   model: EstimatorModel,
   samples: Samples,
   journey: JourneyReport,
-  { shown, withBand, isForText }: JourneyOptions,
+  { shown, withBand }: JourneyOptions,
 ): JourneyRanges {
   const { state } = model;
   const latency = latencyMeasure(state, journey);
@@ -53,7 +52,7 @@ export function journeyRanges(
     id: journey.id,
     p99Ms: around(p99.range, latency, latencyOf(shown, 99)),
     overloadChance: p99.unbounded,
-    availability: isForText ? null : successRange("availability", [[], []]),
+    availability: successRange("availability", [[], []]),
     answeredRatio: isOverloaded ? null : successRange("answeredRatio", p99.solved),
     targets,
     ...(withBand && { band: p99.range === null ? [] : bandOf(model, samples, journey, p99) }),

@@ -27,7 +27,7 @@ interface LikelyOptions {
   readonly journeys?: readonly string[];
   /** Adds a load curve's band for `journeys` and the worst ones. */
   readonly withBands?: boolean;
-  /** Leaves out the ranges that text doesn't show: `availability`, and `maxPerSecond` if auto-sizing affects it. */
+  /** Leaves out the range that text doesn't show: `maxPerSecond` if auto-sizing affects it. */
   readonly isForText?: boolean;
 }
 
@@ -73,7 +73,6 @@ function computeRanges(
     journeyRanges(model, samples, journey, {
       shown: itemById(shown.journeys, journey.id) ?? journey,
       withBand: withBands && [...worst, ...requested].includes(journey.id),
-      isForText,
     }),
   );
 

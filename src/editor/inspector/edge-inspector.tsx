@@ -215,7 +215,7 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
 
 function CallRate({ report }: { readonly report: EdgeReport }): string {
   const live = useUi(playbackSlice, (state) => state.live?.edgeRates.get(report.id));
-  return `${live === undefined ? "" : "Simulated: "}${formatRateOf(live ?? report.callsPerSecond, "calls")}`;
+  return `${live === undefined ? "" : "Simulated: "}${formatRateOf(live ?? report.demandPerSecond, "calls")}`;
 }
 
 /** Returns placeholder text for the values that the analysis infers for unset connection settings. */

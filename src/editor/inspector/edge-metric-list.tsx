@@ -3,6 +3,7 @@ import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
 import { edgeResourceMetrics, edgeResourceUsage } from "#src/core/metrics/definitions/edge-resource-metrics.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import styles from "./inspector.module.css";
 import { MetricGroup } from "./metric-group.tsx";
@@ -15,7 +16,7 @@ interface EdgeMetricListProps {
 
 /** Shows a connection's traffic, and the metrics of its connection pool, network link, and circuit breaker. */
 export function EdgeMetricList({ report, edgeName }: EdgeMetricListProps) {
-  const metricIds = ["callsPerSecond", "unansweredPerSecond", "bytesPerSecond", "networkMs", "hitRatio"] as const;
+  const metricIds = ["demandPerSecond", "unansweredPerSecond", "bytesPerSecond", "networkMs", "hitRatio"] as const;
   const keys = metricIds.filter((metric) => report[metric] !== undefined);
   return (
     <>
@@ -37,16 +38,16 @@ interface ResourceMetricListProps extends EdgeMetricListProps {
 function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetricListProps) {
   const row = edgeResourceUsage(report, resource);
   if (row === null) return null;
+  const hasBacklog = isOverloadedOrBlocked(row) && row.waitMs.mean === null;
   const metricIds: readonly MetricNameOf<"link">[] = [
     resource === "link" ? "transmissionMs" : "size",
     "utilization",
     "capacityPerSecond",
     "waitMs.mean",
     "waitMs.p99",
-    row.saturated ? "backlogGrowthPerSecond" : "queueLength",
+    hasBacklog ? "backlogGrowthPerSecond" : "queueLength",
   ];
-  const saturatedText: Partial<Record<MetricNameOf<"link">, string>> = {
-    utilization: "saturated",
+  const backlogText: Partial<Record<MetricNameOf<"link">, string>> = {
     "waitMs.mean": "unbounded",
     "waitMs.p99": "unbounded",
   };
@@ -58,7 +59,7 @@ function ResourceMetricList({ report, edgeName, resource, title }: ResourceMetri
         edgeName,
         metricIds,
         { of: resource, id: report.id },
-        row.saturated ? saturatedText : {},
+        hasBacklog ? backlogText : {},
       )}
     </MetricGroup>
   );

@@ -36,13 +36,13 @@ interface ConnectionItemProps {
 
 function ConnectionItem({ edge, label, isIncoming }: ConnectionItemProps) {
   const session = useSessionCommands();
-  const callsPerSecond = useSession((state) => findById(state.report?.edges, edge.id)?.callsPerSecond ?? null);
+  const demandPerSecond = useSession((state) => findById(state.report?.edges, edge.id)?.demandPerSecond ?? null);
   return (
     <li>
       <button type="button" onClick={() => session.select([], [edge.id])}>
         {isIncoming ? <ArrowLeft size={14} /> : <ArrowRight size={14} />}
         <span>{label}</span>
-        <span className={styles["quiet"]}>{formatRate(callsPerSecond)}</span>
+        <span className={styles["quiet"]}>{formatRate(demandPerSecond)}</span>
       </button>
     </li>
   );

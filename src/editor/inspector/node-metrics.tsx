@@ -19,7 +19,7 @@ import styles from "./inspector.module.css";
 import { MetricGroup } from "./metric-group.tsx";
 
 const capacityMetricIds: readonly MetricNameOf<"node">[] = [
-  "arrivalsPerSecond",
+  "demandPerSecond",
   "utilization",
   "residenceMs.p99",
   "residenceMs.mean",
@@ -33,7 +33,7 @@ const capacityMetricIds: readonly MetricNameOf<"node">[] = [
   "availability",
   "monthlyCost",
 ];
-const basicMetricIds: readonly MetricNameOf<"node">[] = ["arrivalsPerSecond", "availability", "monthlyCost"];
+const basicMetricIds: readonly MetricNameOf<"node">[] = ["demandPerSecond", "availability", "monthlyCost"];
 
 /**
  * Renders the metrics that only some components have, such as active instances, imbalance, rate limits, and retry

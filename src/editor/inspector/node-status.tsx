@@ -1,4 +1,5 @@
 import type { JSX } from "react";
+import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { describeNodeLoad } from "#src/core/metrics/text/lead-sentence.ts";
 import { describeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -16,9 +17,14 @@ export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null 
   const state = loadStateOf(row);
   const rate = row.demandPerSecond > 0 ? formatRateOf(row.demandPerSecond) : "no traffic";
   const limit = row.blockedBy === undefined && row.limitingResource;
+  const readsPerSecond = findById(report.nodes, replicaSetId(id))?.readDemandPerSecond;
+  const split = readsPerSecond ? ` Its replicas get ${formatRateOf(readsPerSecond, "reads")} of that traffic.` : "";
   return (
     <section className={styles["status"]} aria-label="Status" data-state={state}>
-      <p>{describeNodeLoad(row, report.limitDigits) ?? `It gets ${rate}.`}</p>
+      <p>
+        {describeNodeLoad(row, report.limitDigits) ?? `It gets ${rate}.`}
+        {split}
+      </p>
       {row.demandUtilization > 0 ? (
         <>
           <Gauge utilization={row.demandUtilization} state={state} />

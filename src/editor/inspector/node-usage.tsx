@@ -8,12 +8,12 @@ import {
   formatPriceStatus,
 } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { describeMemoryPressure, formatResourceUse } from "#src/core/metrics/text/resource-text.ts";
-import { describeHeldBackDemand, formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
+import { formatNodeUtilization, utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatMultiple, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useReport } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { InspectorGroup } from "./inspector-group.tsx";
 import styles from "./node-usage.module.css";
@@ -22,7 +22,6 @@ import styles from "./node-usage.module.css";
 export function NodeResources({ id }: { readonly id: string }): JSX.Element | null {
   const report = useReport();
   const design = useDesign();
-  const card = useSession(({ nodeMetrics }) => nodeMetrics.get(id));
   const rows = report?.nodes.filter((each) => ownerId(each.id) === id) ?? [];
   const row = maxBy(rows, ({ demandUtilization }) => demandUtilization);
   if (report === null || !row?.resources?.length || !hasTraffic(design)) return null;
@@ -30,12 +29,9 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
   const load = report.load === 1 ? "peak" : `${formatMultiple(report.load)} load`;
   const scope = row.blockedBy === undefined ? `${subject}at ${load}` : formatNodeUtilization(design, row);
   const isPerInstance = Number(row.instances) > 1 && row.resources.some(({ resource }) => resource === "cpu");
-  const notes = [
-    `${capitalize(scope)}.`,
-    isPerInstance && "Machine resources are per instance.",
-    card && describeHeldBackDemand(card),
-    describeMemoryPressure(row.resources),
-  ];
+  const memoryPressure = describeMemoryPressure(row.resources);
+  const memoryState = memoryPressure === null ? "ok" : "near";
+  const notes = [`${capitalize(scope)}.`, isPerInstance && "Machine resources are per instance.", memoryPressure];
   return (
     <InspectorGroup title="Utilization" summary={row.resources.map(({ title }) => title).join(", ")}>
       <div className={styles["usage"]}>
@@ -48,7 +44,7 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
                 {/* Data that exceeds memory is read from disk, so it's no overload. */}
                 <Gauge
                   utilization={utilization}
-                  {...(resource.resource === "memory" && { state: utilization > 1 ? "near" : "ok" })}
+                  state={resource.resource === "memory" ? memoryState : utilizationState(utilization)}
                 />
                 <span>{formatUtilization(utilization)}</span>
                 <small>{formatResourceUse(resource)}</small>

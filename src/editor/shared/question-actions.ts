@@ -53,7 +53,7 @@ function defaultOutages(state: SessionState): readonly ScenarioEffect[] {
   const isOwn = (id: string): boolean =>
     kindOf(design, id)?.isContainer === false && !["external", "source"].includes(kindOf(design, id)?.role ?? "");
   const target =
-    maxBy(report?.outages.singlePoints.filter(isOwn) ?? [], (id) => nodeMetrics.get(id)?.arrivalsPerSecond ?? 0) ??
+    maxBy(report?.outages.singlePoints.filter(isOwn) ?? [], (id) => nodeMetrics.get(id)?.demandPerSecond ?? 0) ??
     [...(report?.breaksFirst ?? []), ...design.nodes.keys()].find(isOwn);
   return target ? [outageOf(state, target)] : [];
 }

@@ -1,6 +1,6 @@
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
-import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { idsOf, keyBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -71,10 +71,10 @@ export function buildComparison(before: Side, after: Side, writtenOn: string, sc
 
 /** Returns true if the design, one of its journeys, or one of its SLOs passed before the change and fails after it. */
 export function isRegression(before: Side, after: Side): boolean {
-  const running = new Set(idsOf(before.report.journeys.filter((journey) => !isStalled(journey))));
+  const running = new Set(idsOf(before.report.journeys.filter(hasSteadyState)));
   return (
     (before.report.verdict.passed && !after.report.verdict.passed) ||
-    after.report.journeys.some((journey) => running.has(journey.id) && isStalled(journey)) ||
+    after.report.journeys.some((journey) => running.has(journey.id) && !hasSteadyState(journey)) ||
     pairedTargets(before, after).some(({ earlier, later }) => earlier?.isMet === true && later?.isMet === false)
   );
 }

@@ -7,6 +7,7 @@ import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
@@ -70,17 +71,15 @@ export function buildStressDiagrams(context: ReportContext, height: number): rea
   return (whatIf?.stressed ?? []).map(({ loss: failure, lost, figures: metrics }) => {
     const printer = new DiagramPrinter(context, metrics, { anchors: nodeAnchors(design), downNodeIds: new Set(lost) });
     const name = failure === null ? "At max throughput" : `Failure of ${formatOutageName(design, failure)}`;
-    const saturatedNodes = metrics.nodes.filter(
-      ({ id, demandUtilization }) => demandUtilization > 0.99 && !lost.includes(id),
-    );
-    const names = formatNameList(saturatedNodes.map(({ id }) => nodeName(design, id)));
-    const saturated = names === "" ? "No component is saturated" : `Saturated: ${names}`;
+    const overloadedNodes = metrics.nodes.filter(isOverloaded);
+    const names = formatNameList(overloadedNodes.map(({ id }) => nodeName(design, id)));
+    const overloaded = names === "" ? "No component is overloaded" : `Overloaded: ${names}`;
     const { loadLimit } = limitsOf(report);
     return {
       name,
       ...(printer.inline(height) ?? printer.onPage()),
       flowchart: "",
-      alt: `${name}. ${failure === null && loadLimit !== null ? `Limited by ${formatLimitCause(design, report, loadLimit)}` : saturated}.`,
+      alt: `${name}. ${failure === null && loadLimit !== null ? `Limited by ${formatLimitCause(design, report, loadLimit)}` : overloaded}.`,
     };
   });
 }

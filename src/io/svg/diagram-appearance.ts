@@ -73,7 +73,7 @@ export function diagramAppearance(
   const index = indexReports(report);
   const journey = isSketch ? null : (options.journey ?? null);
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
-  const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
+  const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.demandPerSecond);
   const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
     if (downNodeIds?.has(target) === true || isMarkedDown(marks.get(target))) return "down";
     if (isSketch || hasBlankMetrics || drawnOnly === true) return "normal";
@@ -111,7 +111,7 @@ export function diagramAppearance(
       group,
       groups,
       catalog,
-      enteringRate(design, groups, catalog, group.id, rateOf, index.nodes),
+      enteringRate(design, groups, catalog, group.id, rateOf),
       (node, kind) => ({
         card: cardOf(node, kind),
         utilization: index.nodes.get(node.id)?.demandUtilization ?? 0,

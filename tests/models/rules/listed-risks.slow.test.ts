@@ -6,7 +6,6 @@ import { insertPooler } from "#src/core/component-api/insert-pooler.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { describeHeldBackDemand } from "#src/core/metrics/text/utilization-text.ts";
 import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -211,15 +210,6 @@ it.each([
       ),
     ).risks.some((risk) => title.test(risk.title));
   expect([true, false].map(isReported)).toEqual([true, false]);
-});
-
-it("explains an overload that exceeds the arrival rate", () => {
-  const { nodes } = reportOf(sketchFrom("users 9k/s -> api x1 -> backend x2"));
-  expect(nodes.map(describeHeldBackDemand)).toEqual([
-    null,
-    null,
-    expect.stringMatching(/9,000.s. Only 2,000.s arrive/),
-  ]);
 });
 
 it.each(realisticDesigns.filter(({ id }) => id === "food"))(

@@ -15,6 +15,7 @@ import {
 } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent, toSingleLine } from "#src/core/util/format.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
@@ -227,7 +228,7 @@ function overloadChips(
   { showMetrics, nodes = [] }: SequenceOptions,
 ): readonly ChipContent[] {
   const targets = showMetrics ? hops.flatMap(targetsOf) : [];
-  const node = nodes.find(({ id, demandUtilization }) => demandUtilization > 1 && targets.includes(ownerId(id)));
+  const node = nodes.find((each) => isOverloaded(each) && targets.includes(ownerId(each.id)));
   if (node === undefined) return [];
   const text = targets.length === 1 ? "overloaded" : `overloaded: ${participantName(design, [ownerId(node.id)])}`;
   return [{ text, isOverload: true }];

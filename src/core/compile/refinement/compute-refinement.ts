@@ -159,8 +159,11 @@ export function applyRefinement(
   return {
     ...report,
     ...refinement.limits,
-    verdict: sloVerdict(compiled, { journeys, nodes, cost: report.cost }, (id) =>
-      id === report.verdict.failing?.journey ? report.verdict.failing.timeout : undefined,
+    verdict: sloVerdict(
+      compiled,
+      { journeys, nodes, cost: report.cost },
+      (id) => (id === report.verdict.failing?.journey ? report.verdict.failing.timeout : undefined),
+      report.verdict.overloads,
     ),
     journeys,
     nodes,

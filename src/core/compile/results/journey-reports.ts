@@ -59,7 +59,7 @@ export function journeyReporter(
       offeredPerSecond,
       answeredRatio,
       availability,
-      saturated,
+      outcome: journey.outcome,
     });
     const { monthlyCost, costPerMillionRequests } = isHeadline ? noCosts : costs.ofJourney(index);
     const hasPaths = pathsOf === undefined || pathsOf.includes(id);

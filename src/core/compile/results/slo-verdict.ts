@@ -1,7 +1,10 @@
 import type { Design } from "#src/core/design/document.ts";
 import { availabilityTargetOf, budgetOf } from "#src/core/design/slo-targets.ts";
+import { isBacklogged, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
+import type { SolverJourney, SolverReport } from "#src/core/results/solver-report.ts";
+import type { Overload } from "#src/core/results/verdict-report.ts";
 import {
   type FailingTimeout,
   type LimitBasis,
@@ -23,13 +26,14 @@ const maxThrottledRate = 0.5;
 /** Decides whether a design passes. Other code reads the result from `AnalysisReport.verdict`. */
 export function sloVerdict(
   compiled: CompiledDesign,
-  { journeys, nodes, cost }: Pick<AnalysisReport, "journeys" | "nodes" | "cost">,
+  { journeys, nodes, cost }: Pick<SolverReport, "journeys" | "nodes" | "cost">,
   timeoutOf: (journeyId: string) => FailingTimeout | undefined,
+  overloads: readonly Overload[] = [],
 ): Verdict {
   const { design } = compiled.resolved;
   const slos = [...journeys.flatMap((journey) => journeySlos(design, journey)), ...budgetSlos(design, cost)];
   const lacksCapacity = nodes.some(isOverloaded);
-  const overloaded = lacksCapacity || journeys.some(isStalled);
+  const overloaded = lacksCapacity || !journeys.every(hasSteadyState);
   const loopEdge = compiled.unboundedLoops[0]?.[0]?.edge.id;
   const collapse = overloaded ? undefined : findCollapse(nodes);
   const worst = findFailing(design, journeys, nodes);
@@ -40,6 +44,7 @@ export function sloVerdict(
   const verdict: Omit<Verdict, "passed"> = {
     ...(unread && { unread }),
     overloaded,
+    ...(overloads.length > 0 && { overloads }),
     ...(loopEdge !== undefined && { unboundedLoopEdge: loopEdge }),
     ...(collapse && { collapse }),
     ...(failing && { failing: { ...failing, ...(timeout && { timeout }) } }),
@@ -57,7 +62,7 @@ function findUnprocessed(
   nodes: AnalysisReport["nodes"],
 ): NonNullable<Verdict["messages"]> {
   return nodes
-    .flatMap(({ id: node, backlog, arrivalsPerSecond }, index) => {
+    .flatMap(({ id: node, backlog, demandPerSecond }, index) => {
       if (backlog === null) return [];
       const discards = model.calls.some(
         ({ delivery, edge }) => delivery?.discards && resolved.edges[edge]?.target.index === index,
@@ -67,7 +72,7 @@ function findUnprocessed(
         { node, outcome: "backlog", perSecond: backlog.growthPerSecond } as const,
         { node, outcome: "lost", perSecond: backlog.droppedPerSecond ?? 0 } as const,
         { node, outcome, perSecond: backlog.deadLettersPerSecond } as const,
-      ].filter(({ perSecond }) => perSecond > 1e-4 * arrivalsPerSecond);
+      ].filter(({ perSecond }) => perSecond > 1e-4 * demandPerSecond);
     })
     .sort(descending(({ perSecond }) => perSecond));
 }
@@ -79,8 +84,8 @@ function findFailing(
 ): Verdict["failing"] {
   let worst: Verdict["failing"];
   for (const journey of journeys) {
-    if (journey.offeredPerSecond === 0 || journey.errorRate === null || journey.saturated) continue;
-    const successRate = successRateWithoutOutages(journey);
+    if (journey.outcome === null || isBacklogged(journey.outcome)) continue;
+    const successRate = sharesOf(journey.outcome).ok;
     const allowed = 1 - (availabilityTargetOf(design, design.journeys.get(journey.id)) ?? 1);
     if (1 - successRate <= Math.max(allowed, worst?.errorRate ?? maxErrorRate)) continue;
     // Requests that an estimated limit rejects may succeed in the real system.
@@ -111,10 +116,10 @@ function findCollapse(nodes: AnalysisReport["nodes"]): Verdict["collapse"] {
 
 export function journeySlos(
   design: Design,
-  report: JourneyOutcome & Pick<JourneyReport, "id" | "targets">,
+  report: Pick<SolverJourney, "id" | "targets" | "offeredPerSecond" | "outcome" | "availability" | "answeredRatio">,
 ): readonly SloResult[] {
-  const { id: journey, targets, answeredRatio, saturated } = report;
-  const errorRate = 1 - successRateWithoutOutages(report);
+  const { id: journey, targets, outcome, availability, answeredRatio: actual } = report;
+  const errors = outcome !== null && !isBacklogged(outcome) && { errorRate: sharesOf(outcome).failed };
   const slos = targets.map(
     ({ percentile, ms, actualMs, met, isNotEvaluated }): SloResult => ({
       type: "latency",
@@ -124,31 +129,26 @@ export function journeySlos(
       actual: actualMs,
       met,
       ...(isNotEvaluated && { isNotEvaluated }),
-      ...(actualMs === null && !met && !isNotEvaluated && !saturated && { errorRate }),
+      ...(actualMs === null && !met && !isNotEvaluated && errors),
     }),
   );
   const target = availabilityTargetOf(design, design.journeys.get(journey));
   if (target === undefined) return slos;
-  return [
-    ...slos,
-    { type: "availability", journey, target, actual: answeredRatio, met: steadySuccessRatio(report) >= target },
-  ];
+  const met = hasSteadyState(report) && actual >= target;
+  const reason = {
+    ...(actual < availability && { outagesOnly: availability }),
+    ...(!met && availability >= target && { outcome }),
+  };
+  return [...slos, { type: "availability", journey, target, actual, met, ...reason }];
 }
 
-type JourneyOutcome = Pick<JourneyReport, "offeredPerSecond" | "answeredRatio" | "availability" | "saturated">;
-
-/** Whether the journey has traffic, but all of its requests fail or some of them queue without bound. */
-export function isStalled({ offeredPerSecond, answeredRatio, saturated }: JourneyOutcome): boolean {
-  return offeredPerSecond > 0 && (saturated || !(answeredRatio > 0));
-}
-
-/** Returns `answeredRatio` for decisions, not display: 0 if a queue grows without bound, even on a rare path. */
-export function steadySuccessRatio(journey: JourneyOutcome): number {
-  return isStalled(journey) ? 0 : journey.answeredRatio;
-}
-
-export function successRateWithoutOutages({ answeredRatio, availability }: JourneyOutcome): number {
-  return answeredRatio > 0 ? answeredRatio / availability : 0;
+/** False if a queue grows without bound, even on a rare path, or if no request succeeds. */
+export function hasSteadyState({
+  offeredPerSecond,
+  outcome,
+}: Pick<JourneyReport, "offeredPerSecond" | "outcome">): boolean {
+  if (outcome === null) return offeredPerSecond === 0;
+  return !isBacklogged(outcome) && sharesOf(outcome).ok > 0;
 }
 
 export function isEvaluated(slo: SloResult): boolean {

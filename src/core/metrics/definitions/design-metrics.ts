@@ -1,11 +1,12 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { roundDown } from "#src/core/util/precision.ts";
-import { failedFractionOf } from "../failed-requests.ts";
 import {
   formatLoadMultiple,
   isLimitPending,
@@ -16,6 +17,7 @@ import {
   throughputDigits,
 } from "../headline-metrics.ts";
 import { formatLimitCause, formatLoadLimit } from "../text/format-verdict.ts";
+import { formatOutcome, formatShare } from "../text/outcome-text.ts";
 import { formatLimitingResource } from "../text/utilization-text.ts";
 import type { BreakdownItem, ExplanationContext } from "./explanation.ts";
 import { formatAmount, type MetricDefinition, type MetricDefinitions, utilizationLaw } from "./metric-definition.ts";
@@ -42,6 +44,11 @@ function loadLimitExactness(report: AnalysisReport): Accuracy {
     "Queueing formulas, corrected by a short simulation at the current load",
     "Most accurate if the current load is near the limit",
   );
+}
+
+function failedShareOf({ journeys }: AnalysisReport): number | null {
+  const outcome = designOutcome(journeys);
+  return outcome && sharesOf(outcome).failed;
 }
 
 export const designMetrics = {
@@ -80,11 +87,14 @@ export const designMetrics = {
   failedFraction: {
     title: "failed requests",
     unit: "share",
-    read: ({ journeys }) => failedFractionOf(journeys),
-    precision: () => 2,
+    read: failedShareOf,
+    replacement: (report) => {
+      const share = failedShareOf(report);
+      return share === null ? "Not checked" : formatShare(share);
+    },
     formula: "(errors + timeouts + requests above an overloaded component's capacity) / all requests",
     breakdown: ({ journeys }, { design }) =>
-      journeys.map((journey) => [journeyName(design, journey.id), formatPercent(failedFractionOf([journey]))]),
+      journeys.map((journey) => [journeyName(design, journey.id), formatOutcome(journey.outcome)]),
     exactness: approximation("Flow balance, with all components up", "Clients that give up and retry can fail more"),
   },
 } satisfies MetricDefinitions<AnalysisReport>;

@@ -8,6 +8,13 @@ const hitRatioExactness = ({ condition }: EdgeReport, { nodes }: AnalysisReport)
   itemById(nodes, condition.split(" of ")[1])?.cache?.exactness ?? byDefinition;
 
 export const edgeMetrics = metricsOf<EdgeReport>()({
+  demandPerSecond: {
+    title: "calls",
+    unit: "rate",
+    formula: "caller demand × calls per request × probability of the condition, including retries",
+    exactness: trafficEquations,
+  },
+  /** For the comparison with a simulation. */
   callsPerSecond: {
     title: "calls",
     unit: "rate",

@@ -44,8 +44,10 @@ export const edgeResourceMetrics = metricsOf<ResourceUsage>()({
   utilization: {
     title: ({ name }) => `${resourceLabels[name]} utilization`,
     shortTitle: "Utilization",
-    unit: "share",
-    formula: "call rate / capacity, capped at 100%",
+    unit: "utilization",
+    read: ({ demandUtilization }) => demandUtilization,
+    replacement: ({ state }) => (state === "blocked" ? "Blocked" : null),
+    formula: "demand / capacity",
     exactness: utilizationExactness,
   },
   capacityPerSecond: {

@@ -14,6 +14,12 @@ import { backlogMetrics } from "./backlog-metrics.ts";
 import { cacheMetrics } from "./cache-metrics.ts";
 import { circuitBreakerMetrics } from "./circuit-breaker-metrics.ts";
 import { closedJourneyMetrics } from "./closed-journey-metrics.ts";
+import {
+  comparedJourneyMetrics,
+  comparedNodeMetrics,
+  findComparedJourney,
+  findComparedNode,
+} from "./compared-metrics.ts";
 import { componentCost, componentCostMetric, costMetrics, edgeCostMetric, journeyCostMetrics } from "./cost-metrics.ts";
 import { dataStoreMetrics } from "./data-store-metrics.ts";
 import { designMetrics, saturationLoadMetric } from "./design-metrics.ts";
@@ -128,6 +134,8 @@ const families = {
 
   node: family(nodeMetrics, nodeSubject, findNode),
   work: family(workloadMetrics, nodeSubject, findNode),
+  "compared-node": family(comparedNodeMetrics, nodeSubject, findComparedNode),
+  "compared-journey": family(comparedJourneyMetrics, journeySubject, findComparedJourney),
   "component-cost": family({ monthlyCost: componentCostMetric }, nodeSubject, (report, { id }) => ({
     id,
     monthlyCost: componentCost(report, id),

@@ -1,10 +1,12 @@
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
+import { sharesOf, throughputOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
+import { formatMissingLatency, formatOutcome } from "../text/outcome-text.ts";
 import { byDefinition, type MetricDefinition, metricsOf, utilizationLaw } from "./metric-definition.ts";
 import { availabilityFormula, outageExactness } from "./outage-metrics.ts";
 import { percentileFormula } from "./path-metrics.ts";
@@ -22,6 +24,7 @@ const latencyMetric = (
   shortTitle,
   unit: "time",
   read: ({ latencyMs }) => latencyMs[percentile],
+  replacement: ({ latencyMs, outcome }) => (latencyMs[percentile] === null ? formatMissingLatency(outcome) : null),
   precision: ({ latencyMs, targets }) => (percentile === "mean" ? 3 : latencyDigits(latencyMs[percentile], targets)),
   formula: ({ analyticLatencyMs }) =>
     analyticLatencyMs !== undefined
@@ -53,12 +56,17 @@ export const journeyMetrics = metricsOf<JourneyReport>()({
   completedPerSecond: {
     title: "throughput",
     unit: "rate",
-    formula: "request rate − failures − backlog growth at saturated components",
+    read: ({ outcome }) => outcome && throughputOf(outcome),
+    nullText: "Not checked",
+    formula: "request rate − failed requests",
   },
-  errorRate: {
-    title: "error rate",
+  failedShare: {
+    title: "outcome",
     unit: "share",
-    formula: "The fraction of requests that fail, are rejected, or time out, with all components up",
+    read: ({ outcome }) => outcome && sharesOf(outcome).failed,
+    replacement: ({ outcome }) => formatOutcome(outcome),
+    formula:
+      "Failed requests are rejected, time out, or are never served. Slow ones succeed after they wait in a backlog. All components are up.",
   },
   mean: latencyMetric("mean latency", "mean", "Mean"),
   p50: latencyMetric("p50 latency", "p50", "p50"),
@@ -67,8 +75,9 @@ export const journeyMetrics = metricsOf<JourneyReport>()({
   p99: latencyMetric("p99 latency", "p99", "p99"),
   p999: latencyMetric("p99.9 latency", "p999", "p99.9"),
   availability: {
-    title: "availability (outages only)",
+    title: "availability",
     unit: "availability",
+    replacement: (journey, report) => (report ? formatJourneyAvailability(report.verdict, journey) : null),
     formula: availabilityFormula,
     substituted: ({ availability, cutSets }, { design }) =>
       [
@@ -79,15 +88,6 @@ export const journeyMetrics = metricsOf<JourneyReport>()({
         ),
       ].join(" − "),
     exactness: outageExactness,
-  },
-  answeredRatio: {
-    title: "availability at this load",
-    shortTitle: "Availability",
-    unit: "availability",
-    replacement: (journey, report) => (report ? formatJourneyAvailability(report.verdict, journey) : null),
-    formula: "availability (outages only) × success rate with all components up, excluding intentional rejections",
-    substituted: ({ answeredRatio, availability, saturated }) =>
-      `${formatPercent(answeredRatio)} (${formatPercent(availability)} counting only outages)${saturated ? ". Requests that reach an overloaded component eventually time out." : ""}`,
   },
   maxPerSecond: {
     title: "journey rate at saturation",

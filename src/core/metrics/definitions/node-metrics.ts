@@ -1,6 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloadedOrBlocked, isThrottled } from "#src/core/results/loads-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
@@ -19,13 +20,12 @@ import type { ExplanationContext } from "./explanation.ts";
 import { byDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 import { rateLimitMetrics } from "./rate-limit-metrics.ts";
 
-/** Throughput is exact if no requests are rejected. */
-const unlessRejected = ({ rejectedPerSecond, exactness }: NodeReport) =>
-  rejectedPerSecond > 0 || exactness.kind === "simulated" ? exactness : trafficEquations;
-
 /** Returns the rate limit if it, not the servers, sets the capacity. */
 const bindingRateLimit = ({ rateLimit, capacityPerSecond }: NodeReport) =>
   rateLimit?.ratePerSecond === capacityPerSecond ? rateLimit : null;
+
+const unboundedText = (node: NodeReport, value: number | null): string | null =>
+  value === null && isOverloadedOrBlocked(node) ? "Unbounded" : null;
 
 const queueDelayFormula =
   "The time that a request waits for a free server, given the utilization, the servers, and the variability of arrivals and service. It's unbounded at saturation.";
@@ -38,19 +38,13 @@ const uptimeFormulas: Record<NodeReport["availabilityFrom"], string> = {
 
 /** The node metrics that the canvas and tables show. */
 export const nodeMetrics = metricsOf<NodeReport>()({
-  arrivalsPerSecond: {
-    title: "arrival rate",
-    unit: "rate",
-    formula: "The sum over journeys of rate × mean visits per request",
-    substituted: (report, context) =>
-      describeReplicatedArrivals(context.design, context.report, report) ??
-      (arrivalsByJourney(report, context) || `${formatRateOf(report.arrivalsPerSecond)} over all incoming connections`),
-    exactness: trafficEquations,
-  },
   demandPerSecond: {
     title: "demand",
     unit: "rate",
-    formula: "arrival rate + the requests that overloaded components hold back",
+    formula: "The sum over journeys of rate × mean visits per request, if no component runs out of capacity",
+    substituted: (report, context) =>
+      describeReplicatedArrivals(context.design, context.report, report) ??
+      (demandByJourney(report, context) || `${formatRateOf(report.demandPerSecond)} over all incoming connections`),
     exactness: trafficEquations,
   },
   utilization: {
@@ -58,7 +52,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     unit: "utilization",
     read: ({ demandUtilization }) => demandUtilization,
     replacement: ({ blockedBy }) => (blockedBy === undefined ? null : "Blocked"),
-    formula: "demand / capacity. Above 100%, the component is overloaded.",
+    formula: "demand / capacity. From 100%, the component is overloaded.",
     substituted: (node, context) =>
       node.blockedBy === undefined
         ? `${formatUtilization(node.demandUtilization)} = ${formatRate(node.demandPerSecond)} / ${formatRate(node.capacityPerSecond)}. Capacity: ${describeCapacity(node, context)}`
@@ -77,8 +71,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     title: "headroom",
     unit: "limit",
     precision: () => estimateDigits,
-    replacement: ({ saturated, demandUtilization, blocksCallers }) =>
-      saturated || blocksCallers || demandUtilization >= 1 ? "None" : null,
+    replacement: (node) => (isOverloadedOrBlocked(node) || isThrottled(node) ? "None" : null),
     formula: "capacity / demand",
     exactness: trafficEquations,
   },
@@ -86,6 +79,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     title: "mean queue length",
     shortTitle: "Queue length",
     unit: "number",
+    replacement: (node) => unboundedText(node, node.queueLength),
     formula: "rate of accepted requests × mean queueing delay (Little's law)",
   },
   "waitMs.mean": {
@@ -93,6 +87,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Queueing (mean)",
     unit: "queueDelay",
     read: ({ waitMs }) => waitMs.mean,
+    replacement: (node) => unboundedText(node, node.waitMs.mean),
     formula: queueDelayFormula,
   },
   "waitMs.p99": {
@@ -100,6 +95,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Queueing (p99)",
     unit: "queueDelay",
     read: ({ waitMs }) => waitMs.p99,
+    replacement: (node) => unboundedText(node, node.waitMs.p99),
     formula: queueDelayFormula,
   },
   "residenceMs.mean": {
@@ -107,6 +103,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Latency (mean)",
     unit: "time",
     read: ({ residenceMs }) => residenceMs.mean,
+    replacement: (node) => unboundedText(node, node.residenceMs.mean),
     formula: "queueing delay + service time + fixed delay, excluding downstream calls",
   },
   "residenceMs.p99": {
@@ -114,6 +111,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Latency (p99)",
     unit: "time",
     read: ({ residenceMs }) => residenceMs.p99,
+    replacement: (node) => unboundedText(node, node.residenceMs.p99),
     formula: "p99 of queueing delay + service time + fixed delay, excluding downstream calls",
   },
   rejectedPerSecond: {
@@ -148,14 +146,8 @@ export const nodeMetrics = metricsOf<NodeReport>()({
   monthlyCost: nodeCostMetric,
 });
 
-/** The node metrics that only the inspector and the simulation show. */
+/** The node metrics that only the inspector shows. */
 export const workloadMetrics = metricsOf<NodeReport>()({
-  utilization: {
-    title: "busy servers",
-    unit: "share",
-    formula: "rate of accepted requests × the mean time that one occupies a server / servers, capped at 100%",
-    exactness: unlessRejected,
-  },
   abandonedPerSecond: {
     title: "queue timeouts",
     unit: "rate",
@@ -189,14 +181,14 @@ function describeCapacity(report: NodeReport, { design, catalog }: ExplanationCo
   return `${formatRate(capacityPerSecond)} = ${formatCount(instances)} × ${formatCount(concurrency)} / ${formatDurationMs(meanTimeMs)}`;
 }
 
-/** Formats the arrival rate as a sum over journeys. Empty if they don't add up, as at an overloaded or async node. */
-function arrivalsByJourney({ id, arrivalsPerSecond }: NodeReport, { report }: ExplanationContext): string {
-  const terms = report.journeys.flatMap(({ breakdown, completedPerSecond }) => {
+/** Formats the demand as a sum over journeys. Empty if they don't add up, as at an overloaded or async node. */
+function demandByJourney({ id, demandPerSecond }: NodeReport, { report }: ExplanationContext): string {
+  const terms = report.journeys.flatMap(({ breakdown, offeredPerSecond }) => {
     const visits = breakdown.find(({ node }) => node === id)?.visits ?? 0;
-    return visits === 0 ? [] : [{ rate: completedPerSecond ?? 0, visits }];
+    return visits === 0 ? [] : [{ rate: offeredPerSecond, visits }];
   });
   const sum = sumBy(terms, ({ rate, visits }) => rate * visits);
   // Allow 0.5%, because rates are shown with three digits.
-  if (Math.abs(sum - arrivalsPerSecond) > 0.005 * arrivalsPerSecond) return "";
+  if (Math.abs(sum - demandPerSecond) > 0.005 * demandPerSecond) return "";
   return terms.map(({ rate, visits }) => `${formatRate(rate)} × ${formatNumber(visits)}`).join(" + ");
 }

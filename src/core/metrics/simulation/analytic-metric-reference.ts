@@ -6,7 +6,6 @@ export function analyticMetricOf({ part: { id }, figure }: ComparisonRow): Metri
   switch (figure) {
     case "offeredPerSecond":
     case "completedPerSecond":
-    case "errorRate":
     case "mean":
     case "p50":
     case "p90":
@@ -14,10 +13,11 @@ export function analyticMetricOf({ part: { id }, figure }: ComparisonRow): Metri
     case "p99":
     case "p999":
       return { of: "journey", id, figure };
-    // The simulation measures busy servers, not offered utilization.
+    case "errorRate":
+      return { of: "compared-journey", id, figure };
     case "utilization":
-      return { of: "work", id, figure };
     case "arrivalsPerSecond":
+      return { of: "compared-node", id, figure };
     case "queueLength":
     case "rejectedPerSecond":
       return { of: "node", id, figure };

@@ -1,35 +1,22 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
-import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/results/outage-report.ts";
-import { descending, findById, minBy } from "#src/core/util/collections.ts";
-import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";
+import { descending, findById } from "#src/core/util/collections.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
 
 /** The caveat that accompanies a design's overall availability. */
 export const availabilityCaveat =
   "Excludes bad deployments, misconfiguration, and expired certificates, beyond the replicas' common-cause failure rate.";
 
-/** Timeouts and short queues fail a few requests at any load, so error rates below this fraction are ignored. */
-const negligibleErrorRate = 0.001;
-
-/** Whether a journey's requests also fail while every component is up. */
-export function failsWithoutOutage({ availability, answeredRatio, saturated }: JourneyReport): boolean {
-  return answeredRatio < availability - (saturated ? 0 : negligibleErrorRate);
-}
-
-/**
- * Returns a caveat for downtime, which counts only component failures. Empty unless requests also fail while everything
- * is up.
- */
-export function formatLoadCaveat(design: Design, { journeys }: AnalysisReport): string {
-  const worst = minBy(journeys.filter(failsWithoutOutage), (item) => item.answeredRatio);
-  if (worst === undefined) return "";
-  const name = journeyName(design, worst.id);
-  const state = worst.saturated
-    ? `${name} is overloaded`
-    : `the availability of ${name} is ${formatAvailability(worst.answeredRatio)}`;
-  return `This counts only component failures. At this load, ${state}.`;
+/** Returns the note for a view of availability. Empty unless requests also fail while every component is up. */
+export function formatLoadCaveat({ verdict }: Pick<AnalysisReport, "verdict">): string {
+  if (verdict.overloads !== undefined)
+    return "Availability counts only outages, and assumes that the overload is fixed.";
+  return verdict.failing === undefined
+    ? ""
+    : "Availability counts only outages, not the requests that fail at this load.";
 }
 
 /** Names a failed component and how many of its units must fail: "api, all 3". */

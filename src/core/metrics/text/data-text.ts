@@ -79,7 +79,7 @@ export const splitBrainDescriptions: Readonly<Record<SplitBrainReason, string>> 
   "unfenced-failover": "The old primary isn't fenced after a failover and can keep accepting writes.",
 };
 
-/** Explains why a read can be stale: "can read from Replica B, which lags by 42 ms". */
+/** Explains why a read can be stale: "can read from Replica B, whose p99.9 lag is 42 ms". */
 export function describeStaleSource(design: Design, source: ReadReport["sources"][number]): string {
   const name = nodeName(design, source.node);
   const staleness = source.settledAfterMs === null ? null : formatDurationMs(source.settledAfterMs, { digits: 2 });
@@ -87,7 +87,7 @@ export function describeStaleSource(design: Design, source: ReadReport["sources"
     case "replica":
       return staleness === null
         ? `can read from ${name}, which has unbounded replication lag`
-        : `can read from ${name}, which lags by ${staleness}`;
+        : `can read from ${name}, whose p99.9 lag is ${staleness}`;
     case "quorum":
       return staleness === null
         ? `can miss the latest write at ${name}`

@@ -1,6 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 
 /** Whether even a coarse solution exceeded the work budget. */
@@ -17,14 +19,12 @@ export function describeUnsolved(
 ): { readonly summary: string; readonly cause: string } | null {
   if (report.isUnsolved !== true) return null;
   if (hasOnlyLoads(report)) return { summary: "Only loads were computed", cause: "The design is too complex to solve" };
-  const busiest = report.nodes.reduce<NodeHeadline | null>(
-    (busiestSoFar, node) => (node.demandUtilization > (busiestSoFar?.demandUtilization ?? 1) ? node : busiestSoFar),
-    null,
-  );
+  const overloaded = report.nodes.filter(({ demandUtilization }) => saturates(demandUtilization));
+  const busiest = maxBy(overloaded, ({ demandUtilization }) => demandUtilization);
   return {
     summary: "No reliable result at this load",
     cause:
-      busiest === null
+      busiest === undefined
         ? "The traffic rates oscillate between two states and don't converge"
         : `${nodeName(design, busiest.id)} receives ${formatMultiple(busiest.demandUtilization)} its capacity`,
   };

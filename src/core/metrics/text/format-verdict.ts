@@ -1,12 +1,20 @@
-import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { hasSteadyState, isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
-import type { Coverage, FailingTimeout, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
+import { isThrottled } from "#src/core/results/loads-report.ts";
+import type {
+  Coverage,
+  FailingTimeout,
+  LoadLimit,
+  Overload,
+  SloResult,
+  Verdict,
+} from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -20,8 +28,7 @@ import {
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import { hasAssumedLimit } from "../assumed-limits.ts";
-import { isFailing } from "../failed-requests.ts";
+import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -33,6 +40,7 @@ import {
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
+import { describeOutcome, formatOutcome, formatShare } from "./outcome-text.ts";
 import { saturatingResource } from "./resource-text.ts";
 
 /** Returns the measured quantity: "p99 latency", "availability", or "monthly cost". */
@@ -46,14 +54,17 @@ export function isMissedByErrors(slo: SloResult): slo is SloResult & { readonly 
   return slo.type === "latency" && slo.errorRate !== undefined;
 }
 
-/** Formats an SLO and its result, with enough digits to compare them. */
-export function formatSloValues(slo: SloResult): { readonly target: string; readonly actual: string } {
+/** Formats an SLO and its result, with enough digits to compare them. Availability counts only outages. */
+export function formatSloValues(result: SloResult): { readonly target: string; readonly actual: string } {
+  if (result.type === "availability" && result.outcome !== undefined)
+    return { target: formatPercent(result.target), actual: formatOutcome(result.outcome) };
+  const slo = result.type === "availability" ? { ...result, actual: result.outagesOnly ?? result.actual } : result;
   const format = { latency: formatDurationMs, availability: formatPercent, budget: formatMoney }[slo.type];
   let digits = 3;
   while (!slo.met && digits < 9 && format(slo.actual, { digits }) === format(slo.target, { digits })) digits++;
   const target = format(slo.target, { digits });
   if (!isEvaluated(slo)) return { target, actual: "not evaluated" };
-  if (isMissedByErrors(slo)) return { target, actual: `${formatPercent(slo.errorRate, { digits: 2 })} fail` };
+  if (isMissedByErrors(slo)) return { target, actual: `${formatShare(slo.errorRate)} fail` };
   if (slo.actual === null) return { target, actual: slo.met ? "no traffic" : "unbounded" };
   if (slo.type === "latency") return { target, actual: formatLatency(slo.actual, [{ ms: slo.target }]) };
   if (slo.type === "budget") return { target, actual: formatMoney(slo.actual, { digits, ...slo }) };
@@ -66,21 +77,20 @@ export function formatSlo(design: Design, slo: SloResult): string {
   const { target, actual } = formatSloValues(slo);
   if (slo.type === "budget") return `${sloMetric(slo)} is ${actual} (budget: ${target})`;
   const subject = `${sloMetric(slo)} of ${journeyName(design, slo.journey)}`;
-  if (isMissedByErrors(slo))
-    return `${subject} misses its SLO because ${formatPercent(slo.errorRate, { digits: 2 })} of requests fail`;
-  if (slo.type === "availability" && !slo.met && slo.actual >= slo.target)
-    return `${subject} misses its SLO because the journey is overloaded`;
+  if (isMissedByErrors(slo)) return `${subject} misses its SLO because ${formatShare(slo.errorRate)} of requests fail`;
+  if (slo.type === "availability" && slo.outcome !== undefined)
+    return `${subject} misses its SLO because ${describeOutcome(slo.outcome)}`;
   return `${subject} is ${actual} (SLO: ${target})`;
 }
 
-/** Formats a journey's availability, by default at this load, with enough digits to compare it with its SLO. */
+/** Formats a journey's availability, which counts only outages, with enough digits to compare it with its SLO. */
 export function formatJourneyAvailability(
   { slos }: Verdict,
-  { id, answeredRatio }: Pick<JourneyHeadline, "id" | "answeredRatio">,
-  actual = answeredRatio,
+  { id: journey, availability: actual }: Pick<JourneyHeadline, "id" | "availability">,
 ): string {
-  const slo = slos.find((each) => each.type === "availability" && each.journey === id);
-  return slo === undefined ? formatAvailability(actual) : formatSloValues({ ...slo, actual }).actual;
+  const target = slos.find((slo) => slo.type === "availability" && slo.journey === journey)?.target;
+  if (target === undefined) return formatAvailability(actual);
+  return formatSloValues({ type: "availability", journey, target, actual, met: actual >= target }).actual;
 }
 
 /** Returns the fraction of the allowed latency, downtime, or cost that the design uses. Above 1, the SLO is missed. */
@@ -104,40 +114,24 @@ function limitOfConsumer(node: NodeHeadline | undefined): string | undefined {
   return node?.backlog && node.backlog.growthPerSecond > 0 ? (node.blockedBy ?? node.backlog.limitedBy) : undefined;
 }
 
-/** Finds the first component to saturate, preferring one with a user-set capacity over one with an assumed capacity. */
-function findOverloadedNode(
-  design: Design,
-  report: HeadlineReport,
-  isPreferred: (id: string) => boolean = () => true,
-  prefersSet = true,
-): { readonly node: string; readonly isAssumed: boolean } | null {
-  // If a caller is saturated only because it blocks on a callee, the callee is the cause.
-  const causes = new Map(
-    report.nodes.flatMap((node) => (isOverloaded(node) ? [[node.id, node.blockedBy ?? node.id]] : [])),
-  );
-  const overloads = [...report.breaksFirst, ...causes.keys()].flatMap((node) => {
-    const cause = causes.get(node);
-    if (cause === undefined) return [];
-    return { node: cause, isAssumed: hasAssumedLimit(design, report, cause) };
-  });
-  const preferred = overloads.filter(({ node }) => isPreferred(node));
-  return preferred.find(({ isAssumed }) => prefersSet && !isAssumed) ?? preferred[0] ?? overloads[0] ?? null;
+/** Returns the missed SLO that matters more than the overloads, because they cause no miss and depend on defaults. */
+export function sloBeforeOverloads(design: Design, report: HeadlineReport): SloResult | undefined {
+  const { verdict } = report;
+  const isSecondary = (overload: Overload): boolean =>
+    journeysMissingSlos(verdict, overload).length === 0 && hasDefaultLimit(design, report, overload.node);
+  return verdict.overloads?.every(isSecondary) ? missedSlos(verdict)[0] : undefined;
 }
 
-/** Returns the overloaded component to name first. Failed requests matter more than delayed messages. */
-export function mainOverloadOf(design: Design, report: HeadlineReport, prefersSet = true): NodeHeadline | undefined {
-  const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
-  const callers = groupBy(design.edges.values(), ({ target }) => target);
-  const isBackground = (id: string): boolean =>
-    background.has(id) || callers.get(id)?.every(({ source }) => background.has(source)) === true;
-  const failsRequests = report.journeys.some((journey) => isFailing(report.verdict, journey));
-  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !isBackground(id), prefersSet);
-  return itemById(report.nodes, overload?.node);
+/** Returns the IDs of the journeys that miss an SLO because of an overload. */
+export function journeysMissingSlos(verdict: Verdict, { journeys }: Overload): readonly string[] {
+  const missed = missedSlos(verdict);
+  return journeys.filter((id) => missed.some((slo) => slo.type !== "budget" && slo.journey === id));
 }
 
-/** Whether the design is overloaded only at components whose capacity is a default or a guess. */
+/** Whether the design fails only because of capacities that are defaults or guesses. */
 function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
-  return report.verdict.overloaded && findOverloadedNode(design, report)?.isAssumed === true;
+  const isAssumed = report.verdict.overloads?.every(({ node }) => hasAssumedLimit(design, report, node)) === true;
+  return isAssumed && sloBeforeOverloads(design, report) === undefined;
 }
 
 /** Whether the component that's about to collapse has a capacity that is only a default or a guess. */
@@ -184,21 +178,19 @@ const limitNames = { quota: "quota", estimate: "estimated limit", configured: "r
 
 export function formatExceededLimit(
   design: Design,
-  { id, rateLimit, arrivalsPerSecond, demandPerSecond, limitBasis = "quota", resources = [] }: NodeHeadline,
+  { id, rateLimit, demandPerSecond, limitBasis = "quota", resources = [] }: NodeHeadline,
   subject = nodeName(design, id),
 ): string {
-  // An overloaded caller holds back part of the demand, and the card shows only what arrives.
-  const verb = arrivalsPerSecond < 0.99 * demandPerSecond ? "would get" : "gets";
   const quota = maxBy(resources, ({ utilization }) => utilization);
   const limit =
     quota?.resource === "quota" && quota.unit !== "req/s"
       ? `of ${formatNumber(quota.available)} ${quota.unit} allows`
       : "is";
-  return `${subject} ${verb} ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+  return `${subject} gets ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
 }
 
 export function mostThrottledOf({ nodes }: HeadlineReport): NodeHeadline | undefined {
-  return maxBy(nodes.filter(isThrottled), (node) => node.offeredUtilization);
+  return maxBy(nodes.filter(isThrottled), (node) => node.demandUtilization);
 }
 
 /** Returns a sentence about the most throttled component, or null if there is none. */
@@ -225,7 +217,8 @@ export function formatVerdict(design: Design, report: HeadlineReport): string {
   const { verdict } = report;
   if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
   if (verdict.overloaded && verdict.failing !== undefined) return "Failing";
-  if (verdict.overloaded) return isOverloadAssumed(design, report) ? "May be overloaded" : "Overloaded";
+  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined)
+    return isOverloadAssumed(design, report) ? "May be overloaded" : "Overloaded";
   if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "May be unstable" : "Unstable";
   if (verdict.failing !== undefined && missedSlos(verdict).length === 0) return "Failing";
   const count = verdict.slos.length;
@@ -260,18 +253,19 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
     const condition = isCollapseAssumed(design, report) ? ", at its assumed capacity" : "";
     return `${nodeName(design, node)} collapses in a retry storm after ${formatRoughDuration(meanSeconds)}${condition}`;
   }
-  if (!verdict.overloaded) {
+  if (!verdict.overloaded || sloBeforeOverloads(design, report) !== undefined) {
     if (verdict.failing !== undefined && missedSlos(verdict).length === 0)
-      return `${journeyName(design, verdict.failing.journey)} has an error rate of ${formatPercent(verdict.failing.errorRate, { digits: 2 })}`;
+      return `${journeyName(design, verdict.failing.journey)} has an error rate of ${formatShare(verdict.failing.errorRate)}`;
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
     return worst === undefined ? null : formatSlo(design, worst);
   }
-  const overloaded = mainOverloadOf(design, report);
-  if (overloaded?.limitBasis !== undefined && !overloaded.saturated) return formatExceededLimit(design, overloaded);
+  const overloaded = itemById(report.nodes, verdict.overloads?.[0]?.node);
+  if (overloaded?.limitBasis !== undefined) return formatExceededLimit(design, overloaded);
   if (overloaded !== undefined)
     return `${nodeName(design, overloaded.id)} is saturated${hasAssumedLimit(design, report, overloaded.id) ? " at its assumed capacity" : ""}`;
-  const { id = "", answeredRatio = 0 } = journeys.find(isStalled) ?? {};
-  return `${journeyName(design, id)} ${answeredRatio > 0 ? "is overloaded" : "completes no requests"}`;
+  const { id = "", outcome = null } = journeys.find((journey) => !hasSteadyState(journey)) ?? {};
+  if (outcome === null) return `${journeyName(design, id)} has no reliable result`;
+  return `${journeyName(design, id)} ${isBacklogged(outcome) ? "is overloaded" : "completes no requests"}`;
 }
 
 /** Returns a phrase that names the cause and can follow "limited by". */

@@ -2,11 +2,14 @@ import { kindDirectory } from "#library/catalog.ts";
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import type { Overload } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
@@ -22,6 +25,7 @@ import {
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
+import { isFailing } from "../worst-journey.ts";
 import { describeUnread } from "./describe-unread.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
@@ -34,10 +38,12 @@ import {
   formatRateAtLoad,
   formatTimeout,
   formatVerdict,
-  mainOverloadOf,
+  journeysMissingSlos,
   mostThrottledOf,
+  sloBeforeOverloads,
   verdictStatus,
 } from "./format-verdict.ts";
+import { describeOutcome } from "./outcome-text.ts";
 import { formatLimitingResource } from "./utilization-text.ts";
 
 /** The answer that the editor, the CLI, and the report open with. Each text is made of whole sentences. */
@@ -65,7 +71,7 @@ export function leadSentence(design: Design, report: HeadlineReport): LeadSenten
     !isPartial && idle.length > 0 && `No traffic reaches ${formatNameList(nodeNames(design, idle), 2)}.`,
     describeSilentCallers(design, report),
     describeUnprocessed(design, report),
-    !report.verdict.overloaded && describeThrottling(design, report),
+    describeThrottling(design, report),
     report.omitted && formatOmissions(design, report.omitted),
   ].filter((sentence) => sentence !== answer.detail);
   return { ...answer, caveat: joinNonEmpty(caveats, " ") || null };
@@ -85,8 +91,10 @@ function withUnreadFirst(design: Design, report: HeadlineReport, answer: Answer)
   const unread = describeUnread(design);
   if (unread === null) return answer;
   if (!needsFix(report)) return { ...unread, tone: "near", node: null };
-  return { ...answer, ...unread, note: joinNonEmpty([answer.title, answer.detail, answer.note], " ") };
+  return { ...answer, ...unread, note: asNote(answer) };
 }
+
+const asNote = ({ title, detail, note }: Answer): string => joinNonEmpty([title, detail, note], " ");
 
 /** Names the clients, and the typed or drawn components without a caller, whose connections carry nothing. */
 function describeSilentCallers(design: Design, report: HeadlineReport): string | null {
@@ -131,10 +139,9 @@ const failureTitles: Readonly<Record<string, string>> = {
 };
 
 function failureOf(design: Design, report: HeadlineReport): Answer {
-  const { overloaded, unboundedLoopEdge, collapse, failing } = report.verdict;
-  // The first to saturate is the component that a lower load names as the first limit.
-  const cause = overloaded && unboundedLoopEdge === undefined ? mainOverloadOf(design, report, false) : undefined;
-  if (cause !== undefined) return overloadAnswer(design, report, cause);
+  const { overloads: [first] = [], unboundedLoopEdge, collapse, failing } = report.verdict;
+  const overload = first && unboundedLoopEdge === undefined ? overloadAnswer(design, report, first) : undefined;
+  if (overload !== undefined && sloBeforeOverloads(design, report) === undefined) return overload;
   const verdict = formatVerdict(design, report);
   const node = collapse?.node ?? failing?.timeout?.callee;
   // A name or "p99" keeps its case.
@@ -143,59 +150,66 @@ function failureOf(design: Design, report: HeadlineReport): Answer {
     tone: verdictStatus(design, report) === "missed" ? "over" : "near",
     title: `${failureTitles[verdict] ?? verdict}.`,
     detail,
+    ...(overload && { note: asNote(overload) }),
     node: node === undefined ? null : ownerId(node),
   };
 }
 
-function overloadAnswer(design: Design, report: HeadlineReport, cause: NodeHeadline): Answer {
+function overloadAnswer(design: Design, report: HeadlineReport, overload: Overload): Answer {
+  const cause = required(findById(report.nodes, overload.node), "overloaded component");
   const node = ownerId(cause.id);
   const others = overloadedComponents(report).filter((id) => id !== node);
   const timeout = report.verdict.overloadTimeout;
   const first = others.find((id) => id === bottleneckOf(report));
   const notes = [
-    timeout && cause.saturated && `Its queue grows until requests fail. ${formatTimeout(design, timeout)}.`,
+    timeout && `${formatTimeout(design, timeout)}.`,
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
     first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
   ];
+  const missing = journeysMissingSlos(report.verdict, overload).map((id) => journeyName(design, id));
+  const misses = missing.length === 1 ? `${missing[0]} misses its SLO` : `${missing.length} journeys miss their SLOs`;
+  const subject = `${nodeName(design, node)} is overloaded`;
+  const effect = report.journeys.some((journey) => isFailing(report.verdict, journey))
+    ? `Overall, ${describeOutcome(designOutcome(report.journeys))}.`
+    : "This fails no requests.";
   return {
     tone: "over",
-    title: `${nodeName(design, node)} is overloaded.`,
-    detail: describeOverload(design, report, cause),
+    title: missing.length === 0 ? `${subject}.` : `${subject}, so ${misses}.`,
+    detail: `${describeOverload(design, report, cause)} ${effect}`,
     note: joinNonEmpty(notes, " "),
     node,
   };
 }
 
-/** Returns the IDs of the components that are overloaded by their own work, and not by waiting for another. */
-export function overloadedComponents({ nodes }: HeadlineReport): readonly string[] {
-  return unique(nodes.filter(isOverloaded).map(({ id, blockedBy }) => ownerId(blockedBy ?? id)));
+/** Returns the IDs of the overloaded components, worst first. A database stands for its replicas. */
+export function overloadedComponents({ verdict: { overloads = [] } }: HeadlineReport): readonly string[] {
+  return unique(overloads.map(({ node }) => ownerId(node)));
 }
 
 function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
-  if (cause.limitBasis !== undefined && !cause.saturated) return `${formatExceededLimit(design, cause, "It")}.`;
+  if (cause.limitBasis !== undefined) return `${formatExceededLimit(design, cause, "It")}.`;
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
   const point = report.breakingLoads.find(({ node }) => node === cause.id);
   if (point?.edge != null && point.load <= report.load)
     return `It runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
-  const load = card.demandUtilization >= 1 ? describeNodeLoad(card, report.limitDigits) : null;
+  const load = saturates(card.demandUtilization) ? describeNodeLoad(card, report.limitDigits) : null;
   return (
     load ?? `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`
   );
 }
 
 /**
- * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit, or if
- * its utilization only measures the wait for another.
+ * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit.
  */
 export function describeNodeLoad(row: NodeLoad, minDigits?: HeadlineReport["limitDigits"]): string | null {
-  const { demandPerSecond, demandUtilization, blockedBy } = row;
+  const { demandPerSecond, demandUtilization } = row;
   const capacity = demandPerSecond / demandUtilization;
-  if (blockedBy !== undefined || !(capacity > 0 && Number.isFinite(capacity))) return null;
+  if (!(capacity > 0 && Number.isFinite(capacity))) return null;
   const digits = digitsOfLimit(capacity, { digits: minDigits, loads: [demandPerSecond] });
   const demand = formatRateOf(demandPerSecond);
-  if (Math.abs(demandUtilization - 1) < 0.005) return `It gets ${demand}, which takes all of its capacity.`;
-  const verb = demandUtilization < 1 ? "can handle" : "handles";
+  if (formatRateOf(capacity) === demand) return `It gets ${demand}, which takes all of its capacity.`;
+  const verb = saturates(demandUtilization) ? "handles" : "can handle";
   return `It gets ${demand} and ${verb} about ${withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }))}.`;
 }
 

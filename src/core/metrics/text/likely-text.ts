@@ -123,8 +123,14 @@ function spreadOf(slo: SloResult, likely: LikelyRanges): Spread {
 
 /** Formats the range of an SLO's or budget's result. An SLO's range covers the samples without an overload. */
 export function formatResultRange(slo: SloResult, likely: LikelyRanges): string | null {
+  const text = formatSloValues(slo).actual;
+  if (slo.type === "availability") {
+    // Like the displayed result, and unlike the outlook, the range counts only outages.
+    const range = slo.outcome === undefined ? itemById(likely.journeys, slo.journey)?.availability : null;
+    return formatLikelyRange("availability", range ?? null, { value: slo.outagesOnly ?? slo.actual, text });
+  }
   const { metric, range } = spreadOf(slo, likely);
-  return formatLikelyRange(metric, range, { value: slo.actual, text: formatSloValues(slo).actual });
+  return formatLikelyRange(metric, range, { value: slo.actual, text });
 }
 
 /** Like `formatResultRange`, with the chance of overload. */
@@ -180,8 +186,8 @@ export function withLikelyRanges(
   );
   const { p99Ms = null, overloadChance = 0 } = itemById(likely.journeys, slowest) ?? {};
   const p99 = itemById(report.journeys, slowest)?.latencyMs.p99 ?? null;
-  const { answeredRatio = null, overloadChance: chance = 0 } = itemById(likely.journeys, leastAvailable) ?? {};
-  const availability = itemById(report.journeys, leastAvailable)?.answeredRatio ?? null;
+  const availabilityRange = itemById(likely.journeys, leastAvailable)?.availability ?? null;
+  const availability = itemById(report.journeys, leastAvailable)?.availability ?? null;
   const { slos } = report.verdict;
 
   function withOutlook(tile: MetricTile, slo: SloResult | undefined): MetricTile {
@@ -208,7 +214,7 @@ export function withLikelyRanges(
       displayedLatencySlo(report, slowest),
     ),
     availability: withOutlook(
-      withRange(tiles.availability, "availability", answeredRatio, availability, chance >= 0.1 ? chance : 0),
+      withRange(tiles.availability, "availability", availabilityRange, availability),
       slos.find((slo) => slo.type === "availability" && slo.journey === leastAvailable),
     ),
     cost: withOutlook(

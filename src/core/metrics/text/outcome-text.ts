@@ -1,4 +1,4 @@
-import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
@@ -44,4 +44,17 @@ export function formatOutcome(outcome: JourneyOutcome | null): string {
   const { failed, slow } = displayedShares(outcome);
   if (failed === undefined) return slow === undefined ? "OK" : `${slow} slow`;
   return slow === undefined ? `${failed} fail` : `${failed} fail, ${slow} slow`;
+}
+
+/** Shortens `formatOutcome` to its first share, for a tile or a narrow row: "20% fail". */
+export function formatWorstShare(outcome: JourneyOutcome | null): string {
+  return formatOutcome(outcome).replace(/, .*/, "");
+}
+
+/** Returns the text that replaces a journey's latency if it has none. */
+export function formatMissingLatency(outcome: JourneyOutcome | null): string {
+  if (outcome === null) return "Not checked";
+  if (isBacklogged(outcome)) return "Unbounded";
+  if (isDown(outcome)) return formatOutcome(outcome);
+  return outcome.okPerSecond > 0 ? "Not checked" : "No traffic";
 }

@@ -14,9 +14,9 @@ export function formatResourceUse({ used, available, unit }: ResourceReport): st
 
 /** Explains a memory utilization above 100%. Returns null if everything fits. */
 export function describeMemoryPressure(resources: readonly ResourceReport[]): string | null {
-  const utilization = resources.find(({ resource }) => resource === "memory")?.utilization ?? 0;
-  if (utilization <= 1) return null;
-  const excess = formatPercent(1 - 1 / utilization);
+  const memory = resources.find(({ resource }) => resource === "memory");
+  if (memory === undefined || memory.used <= memory.available) return null;
+  const excess = formatPercent(1 - memory.available / memory.used);
   return resources.some(({ resource }) => resource === "disk-iops")
     ? `The working set exceeds memory, so ${excess} of it is read from disk.`
     : `${excess} of the data doesn't fit in memory.`;

@@ -1,13 +1,14 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
-import { isHeldBack, isThrottled, type NodeDemand, type NodeLoad } from "#src/core/results/loads-report.ts";
-import { formatCount, formatDurationMs, formatRate, formatUtilization, inSentence } from "#src/core/util/format.ts";
+import type { ComponentState } from "#src/core/results/component-state.ts";
+import { componentState } from "#src/core/results/component-state.ts";
+import { type NodeDemand } from "#src/core/results/loads-report.ts";
+import { formatCount, formatDurationMs, formatUtilization, inSentence } from "#src/core/util/format.ts";
 
 type Demand = Pick<NodeDemand, "demandUtilization" | "blockedBy">;
 
-/** Returns "63%", or "blocked by Orders DB", because a blocked component's percentage only measures the wait. */
+/** Returns "63%", or "blocked by Orders DB", because a percentage would suggest that a blocked component keeps up. */
 export function formatNodeUtilization(design: Design, { demandUtilization, blockedBy }: Demand): string {
   return blockedBy === undefined ? formatUtilization(demandUtilization) : `blocked by ${nodeName(design, blockedBy)}`;
 }
@@ -17,24 +18,25 @@ export function describeUtilization(design: Design, demand: Demand): string {
   return `${formatNodeUtilization(design, demand)}${demand.blockedBy === undefined ? " utilization" : ""}`;
 }
 
-/** Explains a card's rate that's higher than that of its connections. Returns null if all demand arrives. */
-export function describeHeldBackDemand(node: NodeLoad): string | null {
-  if (!isHeldBack(node) || node.blockedBy !== undefined) return null;
-  return `The rate and utilization count the full demand of ${formatRate(node.demandPerSecond)}. Only ${formatRate(node.arrivalsPerSecond)} arrive, because the rest fail or wait upstream.`;
-}
-
 export type LoadState = "ok" | "near" | "over";
 
-/** Returns "over" for the cause of an overload, and "near" if the node is blocked, throttled, or above its target. */
-export function loadStateOf(node: NodeLoad): LoadState {
-  const { saturated, demandUtilization, blockedBy, blocksCallers } = node;
-  if (blockedBy !== undefined || (isThrottled(node) && !blocksCallers)) return "near";
-  return saturated || blocksCallers ? "over" : utilizationState(demandUtilization);
+const loadStates: Readonly<Record<ComponentState, LoadState>> = {
+  idle: "ok",
+  ok: "ok",
+  down: "ok",
+  busy: "near",
+  throttled: "near",
+  blocked: "near",
+  overloaded: "over",
+};
+
+/** Returns the color of a component's load. */
+export function loadStateOf({ state }: Pick<NodeDemand, "state">): LoadState {
+  return loadStates[state];
 }
 
 export function utilizationState(utilization: number): LoadState {
-  if (utilization >= 1) return "over";
-  return utilization > utilizationTarget ? "near" : "ok";
+  return loadStates[componentState({ utilization })];
 }
 
 /** Names the resource that saturates first, such as "connections to Store". Returns null if it's the node's servers. */

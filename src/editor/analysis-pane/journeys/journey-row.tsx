@@ -5,10 +5,11 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { setJourneyOperation, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
-import { failedFractionOf, isFailing } from "#src/core/metrics/failed-requests.ts";
 import { isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
+import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
+import { isFailing } from "#src/core/metrics/worst-journey.ts";
 import { findById } from "#src/core/util/collections.ts";
-import { formatCompactDuration, formatPercent, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { capitalize, formatCompactDuration, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
@@ -91,11 +92,10 @@ interface P99 {
 function p99Of({ headline }: SessionState, id: string): P99 {
   const journey = findById(headline?.journeys, id);
   if (journey === undefined || journey.offeredPerSecond === 0) return { text: NO_VALUE, problem: null };
-  const { latencyMs, saturated, targets } = journey;
-  const text = latencyMs.p99 === null ? NO_VALUE : formatLatency(latencyMs.p99, targets);
-  if (saturated) return { text: "∞", problem: "A component on the path is overloaded" };
+  const { latencyMs, outcome, targets } = journey;
   if (headline !== null && isFailing(headline.verdict, journey))
-    return { text: `${formatPercent(failedFractionOf([journey]), { digits: 2 })} fail`, problem: "Requests fail" };
+    return { text: formatWorstShare(outcome), problem: capitalize(describeOutcome(outcome)) };
+  const text = latencyMs.p99 === null ? formatMissingLatency(outcome) : formatLatency(latencyMs.p99, targets);
   const isMissed = targets.some(({ met, isNotEvaluated }) => !met && isNotEvaluated !== true);
   return { text, problem: isMissed ? missedSloText : null };
 }

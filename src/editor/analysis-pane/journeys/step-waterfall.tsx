@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import {
   describeAlternatives,
   describeStep,
@@ -22,7 +23,7 @@ const maxSteps = 10;
 /** Shows a journey's steps as bars that add up to its mean latency. Renders nothing without a report. */
 export function StepWaterfall({ journeyId, name }: { readonly journeyId: string; readonly name: string }) {
   const flow = useSession(({ report }) => findById(report?.journeys, journeyId)?.flow);
-  const isSaturated = useSession(({ report }) => findById(report?.journeys, journeyId)?.saturated);
+  const isSaturated = useSession(({ report }) => isBacklogged(findById(report?.journeys, journeyId)?.outcome ?? null));
   // The diagram's own step numbers can differ from these.
   const isNumbered = useSession(({ design }) => design.journeys.get(journeyId)?.numbered === true);
   const [isExpanded, setIsExpanded] = useState(false);

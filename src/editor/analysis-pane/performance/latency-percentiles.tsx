@@ -1,5 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
+import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
@@ -9,11 +11,11 @@ import { PaneDetails, PaneNote } from "../pane-text.tsx";
 
 /** Shows one journey's latency distribution, its SLOs, and its throughput. */
 export function LatencyPercentiles({ design, report, journey }: JourneyViewProps) {
-  const { latencyMs, saturated, offeredPerSecond } = journey;
-  const reason = saturated
+  const { latencyMs, outcome, offeredPerSecond } = journey;
+  const reason = isBacklogged(outcome)
     ? "A component on this journey is overloaded, so latency is unbounded."
     : offeredPerSecond > 0
-      ? "Latency wasn't computed."
+      ? `Latency is unknown, because ${describeOutcome(outcome)}.`
       : "This journey has no traffic.";
   return (
     <>

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { pathMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { required } from "#src/core/util/required.ts";
@@ -18,7 +19,7 @@ const maxChains = 8;
 export function RequestPaths({ design, journey }: JourneyViewProps) {
   usePaths(journey.id);
   const noPaths = journey.arePathsPending === true ? "Computing the paths." : "No paths were computed.";
-  const breakdown = journey.saturated
+  const breakdown = isBacklogged(journey.outcome)
     ? caption("A component on this journey is overloaded, so latency is unbounded.")
     : latencyTable(design, journey);
   return (

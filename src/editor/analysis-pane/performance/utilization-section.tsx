@@ -10,6 +10,7 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
@@ -72,7 +73,7 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
 
 function utilizationRow(design: Design, node: NodeReport, columnSet: ColumnSet): TableRow {
   const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
-  const unbounded = node.saturated && node.waitMs.mean === null ? { text: "Unbounded", value: Number.MAX_VALUE } : {};
+  const unbounded = isOverloadedOrBlocked(node) && node.waitMs.mean === null ? { value: Number.MAX_VALUE } : {};
   return {
     Component: nodeCell(design, [node.id]),
     Utilization: cell("utilization", {

@@ -196,7 +196,7 @@ interface EdgeDescriptionProps {
 
 /** The screen reader text. It includes the call rate, so it's the only piece that the load slider rerenders. */
 function EdgeDescription({ record, text, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
-  useSession(({ headline }) => edgeReport(headline, record.id)?.callsPerSecond);
+  useSession(({ headline }) => edgeReport(headline, record.id)?.demandPerSecond);
   const hasRate = useUi(blastRadiusSlice, (blast) => blast === null) && hasMetrics;
   const { design, headline } = useSessionCommands().store.getState();
   const label = joinNonEmpty([text, isOnJourney && "in the selected journey"], ", ");

@@ -124,7 +124,7 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
 
 /** Returns the summed rate of connections at the playhead, or else in the analysis. A what-if answer has none. */
 export function useTotalRate(edges: readonly DesignEdge[]): number | null {
-  const analyzed = useSession(({ headline }) => totalRate(edges, (id) => edgeReport(headline, id)?.callsPerSecond));
+  const analyzed = useSession(({ headline }) => totalRate(edges, (id) => edgeReport(headline, id)?.demandPerSecond));
   const simulated = useUi(playbackSlice, ({ live }) => totalRate(edges, (id) => live?.edgeRates.get(id)));
   return useUi(blastRadiusSlice, (blast) => blast === null) ? (simulated ?? analyzed) : null;
 }

@@ -212,10 +212,10 @@ function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonl
 function hasSameRouting(first: HeadlineReport | null, second: HeadlineReport | null): boolean {
   if (first === second) return true;
   if (first === null || first.edges.length !== second?.edges.length) return false;
-  return first.edges.every(({ id, condition, conditionByJourney, hitRatio, callsPerSecond }, index) => {
+  return first.edges.every(({ id, condition, conditionByJourney, hitRatio, demandPerSecond }, index) => {
     const other = second.edges[index];
     const isSameCondition = other?.condition === condition && other.conditionByJourney === conditionByJourney;
-    const isSameUse = (other?.callsPerSecond === 0) === (callsPerSecond === 0);
+    const isSameUse = (other?.demandPerSecond === 0) === (demandPerSecond === 0);
     return isSameCondition && isSameUse && other.id === id && other.hitRatio === hitRatio;
   });
 }

@@ -180,10 +180,8 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
       if (appearance !== null && inputs.every((input, index) => input === lastInputs[index])) return appearance;
       lastInputs = inputs;
       const rateOf = (id: string) =>
-        live?.edgeRates.get(id) ?? edgeReport(hasMetrics ? headline : null, id)?.callsPerSecond;
-      const throughput = isAffected
-        ? null
-        : enteringRate(diagram, groups, catalog, group.id, rateOf, live ? undefined : nodeMetrics);
+        live?.edgeRates.get(id) ?? edgeReport(hasMetrics ? headline : null, id)?.demandPerSecond;
+      const throughput = isAffected ? null : enteringRate(diagram, groups, catalog, group.id, rateOf);
       const next = groupAppearance(diagram, group, groups, catalog, throughput, (node, kind) => {
         const { id } = node;
         const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];

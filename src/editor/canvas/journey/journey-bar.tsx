@@ -1,6 +1,7 @@
 import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -77,7 +78,9 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
 }
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
-  const isSaturated = useSession(({ headline }) => findById(headline?.journeys, journeyId)?.saturated);
+  const isSaturated = useSession(({ headline }) =>
+    isBacklogged(findById(headline?.journeys, journeyId)?.outcome ?? null),
+  );
   const areMetricsHidden = useIsRedacted();
   const sequence = useSession((state) => findById(routingOf(state)?.journeys, journeyId)?.flow?.sequence);
   // A component has one badge, but each call to it is a step.

@@ -26,7 +26,7 @@ const MetricValue = lazyComponent(
 /** The metrics in a component's summary, each with its label. */
 const nodeSummaryMetrics: readonly (readonly [MetricNameOf<"node">, string])[] = [
   ["utilization", "Utilization"],
-  ["arrivalsPerSecond", "Arrivals"],
+  ["demandPerSecond", "Demand"],
   ["residenceMs.p99", "Local p99"],
   ["monthlyCost", "Monthly cost"],
 ];

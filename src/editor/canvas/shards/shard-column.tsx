@@ -6,14 +6,15 @@ import {
   shardDiagramSizes,
   type Topology,
 } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
+import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
-import { type GaugeState, gaugeState } from "#src/editor/widgets/charts/gauge.tsx";
+import { type GaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./shard-diagram.module.css";
 
 function tierState(tier: ShardTier | null): GaugeState {
   if (tier === null) return "unknown";
-  return tier.utilization === null ? "failed" : gaugeState(tier.utilization);
+  return tier.utilization === null ? "failed" : utilizationState(tier.utilization);
 }
 
 export function columnState({ primary, replicas }: ShardColumn): GaugeState {

@@ -88,6 +88,6 @@ export function describeEdgeForScreenReader(
   if (!touchesShape(design, edge))
     phrases.push(edge.drawnOnly === true ? "display only" : (metrics?.mode ?? configuredMode(design, edge)));
   if (label !== "") phrases.push(label);
-  if (metrics !== undefined) phrases.push(formatRate(metrics.callsPerSecond).replace("/s", " per second"));
+  if (metrics !== undefined) phrases.push(formatRate(metrics.demandPerSecond).replace("/s", " per second"));
   return phrases.join(", ");
 }

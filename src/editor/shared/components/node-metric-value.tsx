@@ -42,5 +42,5 @@ export function NodeMetricValue({ metric, row, node: { id, name = id } }: NodeMe
 
 /** A component with no capacity limit has no utilization or latency. */
 function isMetricApplicable({ capacityPerSecond }: NodeReport, metric: MetricNameOf<"node">): boolean {
-  return capacityPerSecond !== null || metric === "arrivalsPerSecond" || metric === "monthlyCost";
+  return capacityPerSecond !== null || metric === "demandPerSecond" || metric === "monthlyCost";
 }

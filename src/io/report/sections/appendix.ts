@@ -77,7 +77,7 @@ export function componentAppendix({ design, report }: ReportContext): Blocks {
         const cells = [
           edge.mode,
           formatEdgeCondition(design, edge),
-          formatRate(edge.callsPerSecond),
+          formatRate(edge.demandPerSecond),
           edge.bytesPerSecond > 0 ? `${formatBytes(edge.bytesPerSecond)}/s` : "–",
           formatTime(edge.networkMs),
         ];

@@ -1,19 +1,24 @@
-import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { type RankedJourney, rankJourneys } from "#src/core/metrics/rank-journeys.ts";
+import { formatLoadCaveat } from "#src/core/metrics/text/availability-text.ts";
 import { formatSloValues, sloMetric } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikely, formatResultRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
+import { formatMissingLatency, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { isFailing } from "#src/core/metrics/worst-journey.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { formatAvailability, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import type { SloResult, Verdict } from "#src/core/results/verdict-report.ts";
+import { formatAvailability, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
+type SloContext = Pick<ReportContext, "design" | "report" | "likely">;
+
 /** Compares each journey's SLOs with their predictions. A journey with several latency SLOs shows the tightest. */
-export function sloSection(context: ReportContext, withRanges: boolean): Blocks {
+export function sloSection(context: SloContext, withRanges: boolean): Blocks {
   const ranked = rankJourneys(context);
   if (ranked.length === 0) return [];
   const { likely } = context;
@@ -36,9 +41,7 @@ export function sloSection(context: ReportContext, withRanges: boolean): Blocks 
       withRanges && hasRanges
         ? "Likely ranges are the 10th to 90th percentile. They cover the cases without an overload."
         : "",
-      ranked.some(({ journey }) => journey.saturated)
-        ? "Availability counts every request that reaches an overloaded component as failed, because its queue keeps growing."
-        : "",
+      formatLoadCaveat(context.report),
       ranked.some(differsFromTile)
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
         : "",
@@ -53,7 +56,7 @@ function differsFromTile({ journey, slos }: RankedJourney): boolean {
   return formatLatency(slo.actual, journey.targets) !== formatLatency(p99, journey.targets);
 }
 
-function sloRow({ design, likely }: ReportContext, row: RankedJourney, withRanges: boolean): readonly Cell[] {
+function sloRow({ design, report, likely }: SloContext, row: RankedJourney, withRanges: boolean): readonly Cell[] {
   const { journey, slos } = row;
   const [latency, availability] = ["latency", "availability"].map((wanted) => slos.find(({ type }) => type === wanted));
   const noted = (cell: RichCell, note: string | null | undefined, prefix = ""): RichCell =>
@@ -66,9 +69,9 @@ function sloRow({ design, likely }: ReportContext, row: RankedJourney, withRange
     );
   const overload = slos[0] && formatLikely(null, itemById(likely?.journeys ?? [], journey.id)?.overloadChance);
   const { p99 } = journey.latencyMs;
-  const status = statusOf(row, likely ?? null);
+  const status = statusOf(row, report.verdict, likely ?? null);
   const p99Text =
-    p99 !== null ? `p99: ${formatLatency(p99, journey.targets)}` : journey.saturated ? "unbounded" : NO_VALUE;
+    p99 !== null ? `p99: ${formatLatency(p99, journey.targets)}` : formatMissingLatency(journey.outcome).toLowerCase();
   return [
     noted({ text: journeyName(design, journey.id) }, overload),
     formatRateOf(journey.offeredPerSecond),
@@ -76,18 +79,18 @@ function sloRow({ design, likely }: ReportContext, row: RankedJourney, withRange
       ? ["none", p99Text]
       : [`${sloMetric(latency).replace(" latency", "")} ≤ ${formatSloValues(latency).target}`, predicted(latency)]),
     ...(availability === undefined
-      ? ["none", formatAvailability(journey.answeredRatio)]
+      ? ["none", formatAvailability(journey.availability)]
       : [`≥ ${formatSloValues(availability).target}`, predicted(availability)]),
     slos.length === 0 ? status : { ...status, text: withRouteNote(status.text, design, journey.id) },
   ];
 }
 
-function statusOf({ journey, slos }: RankedJourney, likely: LikelyRanges | null): RichCell {
+function statusOf({ journey, slos }: RankedJourney, verdict: Verdict, likely: LikelyRanges | null): RichCell {
   const missed = slos.filter((slo) => !slo.met && isEvaluated(slo));
   if (missed.some((slo) => sloOutlook(slo, likely) === null)) return { text: "Missed", tone: "missed" };
   if (missed.length > 0)
     return { text: "At risk", tone: "missed", note: "estimate misses it", inlineNote: "estimate misses it" };
-  if (slos.length === 0) return { text: journey.saturated ? "Overloaded" : isStalled(journey) ? "Failing" : "No SLO" };
+  if (slos.length === 0) return { text: isFailing(verdict, journey) ? formatOutcome(journey.outcome) : "No SLO" };
   if (!slos.every(isEvaluated)) return { text: "Unknown" };
   const outlooks = slos.map((slo) => sloOutlook(slo, likely));
   if (outlooks.includes("at risk"))

@@ -4,7 +4,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatSloValues, sloMetric, sloUsage, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
+import { formatSloValues, sloMetric, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -59,9 +59,11 @@ export function buildSloRows({
 }
 
 function formatErrorBudget(slo: SloResult): string {
-  if (slo.type !== "availability" || slo.target === 1) return "";
+  if (slo.type !== "availability" || slo.target === 1 || slo.outcome !== undefined) return "";
   const downtimeMs = (availability: number): number => (1 - availability) * periodDays.year * 86_400_000;
-  const [usedMs, allowedMs, usage] = [downtimeMs(slo.actual), downtimeMs(slo.target), sloUsage(slo)];
+  const usedMs = downtimeMs(slo.outagesOnly ?? slo.actual);
+  const allowedMs = downtimeMs(slo.target);
+  const usage = usedMs / allowedMs;
   const digits = digitsAgainst(formatDurationMs, usedMs, allowedMs);
   const percent = formatPercent(usage, { digits: digitsAgainst(formatPercent, usage, 1) });
   return `${percent} (${formatDurationMs(usedMs, { digits })} of ${formatDurationMs(allowedMs, { digits })} per year)`;

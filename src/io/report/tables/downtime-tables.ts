@@ -8,12 +8,11 @@ import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/core/met
 import {
   availabilityCaveat,
   describeCutSet,
-  failsWithoutOutage,
   formatImprovementUnits,
-  formatLoadCaveat,
   sortByCostEffectiveness,
 } from "#src/core/metrics/text/availability-text.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
+import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
@@ -55,7 +54,6 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
       "Availability by journey",
       report.journeys.map((each) => journeyRow(context, each)),
       "Downtime weights each outage by the requests that it fails.",
-      formatLoadCaveat(design, report),
       availabilityCaveat,
     ),
     ...cutSetTable(context, journey),
@@ -108,10 +106,10 @@ function journeyRow({ design, report }: Context, journey: JourneyReport): TableR
       text: journeyName(design, id),
       note: target === undefined ? "" : `${isMissed ? "Misses" : "Meets"} its ${formatPercent(target)} SLO`,
     },
-    Availability: metricCells(journeyMetrics, journey, { of: "journey", id }).cell("answeredRatio", {
+    Availability: metricCells(journeyMetrics, journey, { of: "journey", id }).cell("availability", {
       text: formatJourneyAvailability(report.verdict, journey),
       tone: isMissed ? "missed" : "info",
-      note: failsWithoutOutage(journey) ? `Outages only: ${cell("availability").text}` : "",
+      note: isMissed && journey.availability >= (target ?? 1) ? `At this load: ${formatOutcome(journey.outcome)}` : "",
     }),
     "Downtime per year": cell("downtimeMinutesPerYear"),
     ...columns("outagesPerYear", "meanOutageMinutes"),

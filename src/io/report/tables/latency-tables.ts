@@ -27,7 +27,7 @@ export function journeyColumns(
   return {
     Journey: journeyName(design, journey.id),
     ...columns(...names),
-    Availability: cell("answeredRatio", { text: formatJourneyAvailability(verdict, journey) }),
+    Availability: cell("availability", { text: formatJourneyAvailability(verdict, journey) }),
   };
 }
 
@@ -53,9 +53,8 @@ export function journeyTable(
   const users = closed && metricCells(closedJourneyMetrics, closed, { of: "closed", id });
   return factTable(`Latency and throughput of ${journeyName(design, id)}`, {
     ...Object.fromEntries([...latencies, ...slos]),
-    ...columns("completedPerSecond"),
-    "Error rate": journey.errorRate ? cell("errorRate") : "",
-    Availability: cell("answeredRatio", { text: formatJourneyAvailability(report.verdict, journey) }),
+    ...columns("completedPerSecond", "failedShare"),
+    Availability: cell("availability", { text: formatJourneyAvailability(report.verdict, journey) }),
     "Journey rate at saturation":
       maxPerSecond === null || bottleneck === null
         ? ""

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
 import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
@@ -19,7 +20,7 @@ export function shardTable(design: Design, { shardKey, perShard }: ShardingRepor
     perShard.map((shard) => {
       const { index, count, replicaUtilization } = shard;
       const { cell } = metricCells(shardMetrics, shard, { of: "shard", id, index });
-      const noLag = replicaUtilization !== null && replicaUtilization >= 1 ? "unbounded" : "none";
+      const noLag = replicaUtilization !== null && saturates(replicaUtilization) ? "unbounded" : "none";
       const cells = known.map((name) => [
         metricHeading(shardMetrics[name]),
         cell(name).value !== null ? cell(name) : name === "replicationLagMs" ? noLag : "down",

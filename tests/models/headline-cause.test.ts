@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { solveWithoutRisks } from "#src/api/solved-state.ts";
+import { formatJourneyAvailability, formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
+import { sketchFrom } from "../support/sketches.ts";
+
+const solveText = (text: string) => solveWithoutRisks(sketchFrom(text), {}, { pathsOf: [], isBrief: true });
+const service = (name: string, capacity: number): string => `${name} (service) x1 ${capacity} rps each`;
+const api = `users writes 1000/s -> ${service("api", 50_000)}`;
+
+test.each([
+  ["a busier one that few requests reach", `api -> ${service("minor", 10)}: 5%`],
+  ["an optional call", `api -> ${service("minor", 100)}: optional, timeout 1s`],
+  ["a call with a fallback", `api -> ${service("minor", 100)}: timeout 1s\napi -> ${service("spare", 5000)}: fallback`],
+  ["one that drops more calls but fewer requests", `api -> ${service("minor", 9500)}: 10 calls`],
+  ["a wider one before it", `api -> ${service("minor", 750)}`],
+  ["a consumer", "api ~> sqs -> minor (worker) x1 10 rps each"],
+])("the overload that fails the most requests comes before %s", (_, lines) => {
+  const { verdict } = solveText(`${api}\n${lines}\napi -> ${service("major", 700)}`).report;
+  expect(verdict.overloads?.map(({ node }) => node)).toEqual(["major", "minor"]);
+});
+
+test("a timeout fails every request that reaches a backlog", () => {
+  const lines = [api, `api -> ${service("major", 450)}: 50%, timeout 1s`, `admins 1000/s -> ${service("minor", 700)}`];
+  expect(solveText(lines.join("\n")).report.verdict.overloads?.[0]?.node).toBe("major");
+});
+
+test("consumers fail no requests, and rank by backlog growth", () => {
+  const { design, report } = solveText(`${api} ~> sqs -> major (worker) x1 500 rps each
+    admins writes 100/s -> kafka -> minor (worker) x1 10 rps each`);
+  expect(formatLead(design, report)).toMatch(
+    /^Major is overloaded\. .* This fails no requests\. Also overloaded: Minor/,
+  );
+});
+
+test.each([
+  ["a default quota", "mailer (worker) x50 -> ses", /^Misses its SLO\. p99 latency .* SES is overloaded\./],
+  ["a capacity that the user set", "mailer (worker) x1 10 rps each", /^Mailer is overloaded\./],
+])("ranks a missed SLO against an unrelated overload of %s", (_, consumer, lead) => {
+  const { design, report } = solveText(`users writes 20/s p99 < 5ms -> api x2 ~> sqs -> ${consumer}`);
+  expect(formatLead(design, report)).toMatch(lead);
+});
+
+test("an overload misses an availability SLO without lowering the displayed availability", () => {
+  const { design, report } = solveText(`journey Buy: 5000/s 99% availability { users -> ${service("api", 4000)} }`);
+  const { verdict, journeys } = report;
+  expect(formatLead(design, report)).toMatch(/^API is overloaded, so Buy misses its SLO\./);
+  expect(verdict.slos).toMatchObject([{ actual: 0, met: false }]);
+  expect(verdict.slos.map((slo) => formatSlo(design, slo))).toEqual([
+    "availability of Buy misses its SLO because 20% of requests fail and 80% are slow",
+  ]);
+  expect(journeys.map((journey) => formatJourneyAvailability(verdict, journey)).join()).toMatch(/^99\.\d+%$/);
+});
