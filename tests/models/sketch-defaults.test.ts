@@ -148,7 +148,7 @@ describe("metrics", () => {
     const text: DesignText = { ...used, nodes: [...used.nodes, ["photos", "object-storage"]] };
     const { report } = reportOf(text);
     expect(formatCostExclusions(designOf(text), report)).toMatch(/^Excludes model and photos\b/);
-    expect(headlineTiles(designOf(text), report, null).cost.subject).toBe("Excludes 2 components");
+    expect(headlineTiles(designOf(text), report, null).cost.exclusion).toBe("Excludes 2 components");
   });
 
   it("names unpriced components in the cost headline", () => {

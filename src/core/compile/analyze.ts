@@ -18,7 +18,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { groupBy, runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
@@ -34,7 +34,7 @@ import { costsAt } from "./results/cost/monthly-costs.ts";
 import { dataReport, shardingAt } from "./results/data/data-report.ts";
 import { limitDigitsOf } from "./results/display-digits.ts";
 import { edgeReports } from "./results/edge-reports.ts";
-import { journeyReporter } from "./results/journey-reports.ts";
+import { firstToSaturate, journeyReporter } from "./results/journey-reports.ts";
 import { computeLoadIndependent, saturationOrderOf } from "./results/load-independent-results.ts";
 import { loadLimitOf } from "./results/load-limit.ts";
 import { loadReports } from "./results/load-reports.ts";
@@ -342,15 +342,33 @@ function* mapInSteps<Item, Output>(
   return results;
 }
 
-/** Computes the load curve of the given journeys. Yields after each journey so that the caller can cancel. */
+/**
+ * Computes each journey's load curve around its own saturation point, so a point has only the journeys that share one.
+ * Yields after each journey so that the caller can cancel.
+ */
 export function* loadCurve(
   analysis: PreparedAnalysis,
   journeyIds = analysis.compiled.model.journeyIds,
 ): Generator<undefined, readonly LoadCurvePoint[], undefined> {
+  const { model } = analysis.compiled;
+  const byLimit = groupBy(journeyIds, (id) => {
+    const first = firstToSaturate(analysis.loadIndependent, model.journeyIds.indexOf(id));
+    return analysis.breaksFirst.find(({ node }) => node === model.nodeIds[first?.node ?? -1])?.load ?? null;
+  });
+  const points: LoadCurvePoint[] = [];
+  for (const [limit, ids] of byLimit) points.push(...(yield* solveCurve(analysis, ids, limit)));
+  return points;
+}
+
+function* solveCurve(
+  analysis: PreparedAnalysis,
+  journeyIds: readonly string[],
+  limit: number | null,
+): Generator<undefined, readonly LoadCurvePoint[], undefined> {
   const points: LoadCurvePoint[] = [];
   const budget = stageBudget(analysis.prepared, SOLUTIONS_PER_CURVE);
   const indices = new Map(analysis.compiled.model.journeyIds.map((id, index) => [id, index]));
-  for (const load of curveLoads(analysis.breaksFirst[0]?.load ?? null)) {
+  for (const load of curveLoads(limit)) {
     const journeyResultAt = budget.run(() => solveJourneys(analysis.prepared, load));
     if (journeyResultAt === undefined) break;
     const journeyPoints = yield* mapInSteps(journeyIds, (id) => {
@@ -367,7 +385,7 @@ export function* loadCurve(
   return points;
 }
 
-/** Returns sample loads from near zero to past the first saturation point, spaced more closely near that point. */
+/** Returns sample loads from near zero to past a saturation point, spaced more closely near that point. */
 export function curveLoads(maxLoad: number | null): readonly number[] {
   const limit = maxLoad ?? 1;
   const fractions = [

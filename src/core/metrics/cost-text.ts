@@ -1,7 +1,7 @@
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { Prices } from "#src/core/design/prices.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
@@ -80,8 +80,6 @@ export function formatPlannedCost({ monthlyCost, costDigits = estimateDigits }: 
   return formatMoney(monthlyCost, { digits: costDigits });
 }
 
-export { formatCostDelta, formatCostPair } from "#src/core/util/precision.ts";
-
 /** Returns text such as "Costs about $4,200/month, 62% from Orders DB (excludes OpenAI)". */
 export function costHeadline(design: Design, report: HeadlineReport): string {
   const { monthlyTotal } = report.cost;
@@ -109,8 +107,17 @@ export function excludedComponents({ lines }: CostReport): Record<"unpriced" | "
   return { unpriced: ids.filter((id) => !priced.has(id)), incomplete: ids.filter((id) => priced.has(id)) };
 }
 
+/** Names the main thing that the total leaves out, in few enough words for a tile. */
+export function mainExclusion(design: Design, cost: CostReport): string | null {
+  const [first, ...others] = excludedComponents(cost).unpriced;
+  if (first !== undefined) return others.length === 0 ? nodeName(design, first) : `${others.length + 1} components`;
+  const missing = cost.lines.filter(({ monthlyCost }) => monthlyCost === null);
+  if (missing.length === 0) return null;
+  return missing.every(({ of }) => of === "edge") ? "some transfer" : "some usage";
+}
+
 /** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
-export function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
+function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
   const { unpriced, incomplete } = excludedComponents(cost);
   const namesOf = (ids: readonly string[]) => formatNameList(nodeNames(design, ids));
   const items = [

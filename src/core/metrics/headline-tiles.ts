@@ -1,6 +1,6 @@
 import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import { isBacklogged, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
@@ -18,7 +18,7 @@ import {
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
-import { costHeadline, costsByElement, excludedComponents, excludedCosts, formatBudgetStatus } from "./cost-text.ts";
+import { costHeadline, costsByElement, formatBudgetStatus, mainExclusion } from "./cost-text.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -257,7 +257,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
 function costTile(design: Design, report: HeadlineReport): MetricTile {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
-  const exclusions = excludedCosts(design, report);
+  const exclusions = mainExclusion(design, report.cost);
   const tile = {
     label: labels.cost,
     value: formatMoney(monthlyTotal, report.cost),
@@ -270,11 +270,6 @@ function costTile(design: Design, report: HeadlineReport): MetricTile {
   if (budget !== undefined) {
     const detail = `${budget.met ? "Within" : "Over"} ${formatSloValues(budget).target} budget`;
     return { ...tile, status: budget.met ? "met" : "missed", detail };
-  }
-  const [unpriced, ...others] = excludedComponents(report.cost).unpriced;
-  if (unpriced !== undefined) {
-    const excluded = others.length === 0 ? nodeName(design, unpriced) : `${others.length + 1} components`;
-    return { ...tile, status: "info", subject: `Excludes ${excluded}`, detail: "" };
   }
   if (report.cost.warnings) return { ...tile, status: "info", subject: "At on-demand prices", detail: "" };
   const machines = formatAssumedMachines(report);

@@ -1,5 +1,6 @@
 import { curveLoads } from "#src/core/compile/analyze.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { JourneyRanges, LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { clamp, finiteOrNull } from "#src/core/util/numbers.ts";
@@ -85,7 +86,8 @@ function bandOf(
   journey: JourneyReport,
   { corrections, solved }: SolvedRange,
 ): NonNullable<JourneyRanges["band"]> {
-  const { maxLoad, load: currentLoad } = model.state.report;
+  const currentLoad = model.state.report.load;
+  const maxLoad = saturationOf(model.state.report, journey)?.load ?? null;
   const byLoad = new Estimator(model, samples).latencyByLoad(journey, 99);
   const curves = Array.from({ length: samples.count }, (_, index) => byLoad(index + 1));
   const loads = unique([...curveLoads(maxLoad), currentLoad]).sort(ascending((load) => load));

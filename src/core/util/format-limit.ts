@@ -2,8 +2,6 @@ import { formatMultiple, formatRate, NO_VALUE, RATE_SCALES, UNIT_SPACE } from ".
 import { roundToDigits } from "./numbers.ts";
 import { changeDigits, estimateDigits, roundDown } from "./precision.ts";
 
-export { roundDown };
-
 interface LimitOptions {
   readonly digits?: number | undefined;
   /** The loads that a reader compares the limit with, in the limit's unit. */

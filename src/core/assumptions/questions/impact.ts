@@ -63,7 +63,7 @@ export class ImpactEstimator {
   constructor(state: SolvedState) {
     const { nodes, edges, cost } = state.report;
     this.#state = state;
-    const rates = new Map(edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
+    const rates = new Map(edges.map(({ id, demandPerSecond }) => [id, demandPerSecond]));
     this.base = quickOutlook(nodes, cost.monthlyTotal, rates);
   }
 
@@ -86,8 +86,8 @@ export class ImpactEstimator {
       if (seen.has(edge) || node === undefined) return;
       seen.add(edge);
       addTo(rates, edge, extra);
-      if (node.arrivalsPerSecond === 0) return;
-      const fraction = Math.max(-1, extra / node.arrivalsPerSecond);
+      if (node.demandPerSecond === 0) return;
+      const fraction = Math.max(-1, extra / node.demandPerSecond);
       addTo(growth, node.id, fraction);
       for (const { id } of callsAt(design, "source", node.id)) spread(id, fraction * this.rateOf(id), seen);
     };

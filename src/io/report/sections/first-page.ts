@@ -105,13 +105,14 @@ function trafficWarningBlocks({ design }: ReportContext): Blocks {
 
 function tiles({ design, report, likely: ranges }: ReportContext): Block {
   const central = markGuessedRoutes(design, headlineTiles(design, report, null));
+  const shorten = (name: string): string => truncateToWidth(name, { size: fontSizes.note }, 130);
   const items = Object.values(withLikelyRanges(central, design, report, ranges ?? null)).map(
-    ({ label, value, unit, likely = "", subject = "", detail, status }) => ({
+    ({ label, value, unit, likely = "", subject = "", detail, exclusion = "", status }) => ({
       label,
       value,
       unit,
       likely,
-      explanation: `${truncateToWidth(subject, { size: fontSizes.note }, 130)}${detail}`,
+      explanation: joinNonEmpty([shorten(subject) + detail, shorten(exclusion)], ". "),
       tone: status,
     }),
   );

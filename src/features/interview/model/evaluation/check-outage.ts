@@ -1,5 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
@@ -33,8 +35,7 @@ export function checkOutage(
   };
   const { consequences } = analyzed.outages(isTested);
   const journeyReport = itemById(report.journeys, journey);
-  const overloaded =
-    sketch === null || journeyReport === undefined ? undefined : findOverloadedNode(analyzed, journeyReport);
+  const overloaded = journeyReport && findOverloadedNode(analyzed, journeyReport);
   // The outage results assume that an overload is fixed, so they would pass.
   if ((journeyReport?.outcome && isUnusable(journeyReport.outcome)) || overloaded !== undefined) {
     const overload = describeOverload(analyzed);
@@ -44,7 +45,7 @@ export function checkOutage(
   const worst = maxBy(
     consequences
       .filter(({ loss }) => isTested(loss))
-      .map((consequence) => ({ loss: consequence.loss, verdict: sizedVerdict(analyzed, consequence, journey) })),
+      .map((consequence) => ({ ...consequence, verdict: sizedVerdict(analyzed, consequence, journey) })),
     (item) => severityRank[item.verdict],
   );
   if (sketch !== null && matches.size > 0 && (worst === undefined || (extent === "one" && worst.verdict === "fine"))) {
@@ -62,11 +63,14 @@ export function checkOutage(
   if (worst === undefined)
     return { holds: false, at: [journey], found: `The design has no ${formatPatterns(analyzed, parts)}` };
   const { target, scope, effects } = worst.loss;
+  const after = findById(worst.journeys, journey)?.after;
+  const isOnlySlow = worst.verdict === "lost" && after !== undefined && !isDown(after);
+  const result = isOnlySlow ? `can't keep up: ${describeOutcome(after)}` : outcomes[worst.verdict];
   const holds = severityRank[worst.verdict] <= severityRank[atWorst];
   return {
     holds,
     at: [target, journey],
-    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${name} ${outcomes[worst.verdict]}`,
+    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${name} ${result}`,
     supposed: effects,
     ...(!holds && { cause: `outage ${target}` }),
     ...(!holds && extent === "one" && scope !== "zone" && { advice: adviseRedundancy(analyzed, target) }),
