@@ -1,5 +1,4 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
-import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
 import { groupBy, maxOf } from "#src/core/util/collections.ts";
@@ -57,7 +56,7 @@ const saturationRules: ReadonlySet<string> = new Set([
 
 /** Whether the risk is that a component gets more traffic than it can serve. */
 export function isOverload(risk: Risk): boolean {
-  return saturationRules.has(risk.rule) || saturates(overloadOf(risk));
+  return saturationRules.has(risk.rule) || overloadOf(risk) > 0;
 }
 
 export function formatRiskCount(count: number): string {

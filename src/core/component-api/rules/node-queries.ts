@@ -1,4 +1,5 @@
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { CallFacts, DesignFacts, JourneyFacts, NodeFacts } from "./rule-facts.ts";
@@ -73,20 +74,21 @@ export function rejectedFractionOf(metrics: NodeFacts["metrics"]): number {
   const { rejectedPerSecond, completedPerSecond, backlogGrowthPerSecond, demandPerSecond } = metrics;
   if (rejectedPerSecond === 0) return 0;
   const accepted = completedPerSecond + backlogGrowthPerSecond;
-  // An overload changes the arrivals: callers retry the excess, or hold it back.
-  if (accepted < demandPerSecond && saturates(metrics.demandUtilization)) return 1 - accepted / demandPerSecond;
-  return rejectedPerSecond / Math.max(demandPerSecond, accepted + rejectedPerSecond);
+  const ofArrivals = rejectedPerSecond / Math.max(demandPerSecond, accepted + rejectedPerSecond);
+  // Retries of the excess aren't demand.
+  return isOverloaded(metrics) && accepted < demandPerSecond
+    ? Math.min(ofArrivals, 1 - accepted / demandPerSecond)
+    : ofArrivals;
 }
 
 /** Like `rejectedFractionOf`, for the node's rate limit alone. */
-export function limitedFractionOf({ rateLimit, demandPerSecond }: NodeFacts["metrics"]): number {
+export function limitedFractionOf(metrics: NodeFacts["metrics"]): number {
+  const { rateLimit } = metrics;
   if (rateLimit === null) return 0;
-  const { askedPerSecond, rejectedPerSecond, ratePerSecond, policy } = rateLimit;
+  const { rejectedPerSecond, utilization, policy } = rateLimit;
   // A leaky bucket can queue the excess instead.
-  if (policy === "leaky-bucket" && rejectedPerSecond === 0) return 0;
-  const excess = 1 - ratePerSecond / demandPerSecond;
-  const isRetried = excess > 0 && askedPerSecond > 1.01 * demandPerSecond;
-  return isRetried ? excess : Math.max(excess, rejectedPerSecond / askedPerSecond || 0);
+  const excess = policy === "leaky-bucket" && rejectedPerSecond === 0 ? 0 : 1 - 1 / utilization;
+  return Math.max(excess, rejectedFractionOf({ ...metrics, rejectedPerSecond }));
 }
 
 /** Returns the calls to a cache. If it's behind a proxy, they're the calls to the proxy. */

@@ -15,7 +15,8 @@ export function noteAssumption({ impact, prevention }: RiskText, assumption: Ass
   });
   switch (assumption.type) {
     case "capacity":
-      if (component.definition.guessed?.["capacityPerSecond"] === scenarioRule) return { impact, prevention };
+      if (component.definition.guessed?.["capacityPerSecond"] === scenarioRule)
+        return withNote("This scenario lowers its assumed capacity.", "Set or confirm its capacity");
       return withNote("Its capacity is an assumption.", "Set or confirm its capacity");
     case "quota":
       return withNote("That limit is a default.", "Set or confirm its limit");

@@ -82,9 +82,10 @@ export function findingToRisk(
 
 /** Marks the risk that reports a component's lack of capacity, which ranks above all risks that need a trigger. */
 function overloadEvidence({ id, reads, supersedes = [] }: Rule, { metrics }: NodeFacts): Risk["evidence"] {
+  if (!isOverloaded(metrics)) return {};
   if (reads !== "today" || ![id, ...supersedes].some((each) => overloadRules.has(each))) return {};
   // Retries can overload a component whose demand is below its capacity.
-  return { overloadFactor: Math.max(metrics.demandUtilization, Number(isOverloaded(metrics))) };
+  return { overloadFactor: Math.max(metrics.demandUtilization, 1) };
 }
 
 function noteScaledNodes(design: DesignFacts, ids: readonly string[]): readonly string[] {

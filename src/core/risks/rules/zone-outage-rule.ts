@@ -74,6 +74,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
   const causes = unique([...stopped, ...overloaded])
     .flatMap((id) => itemById(design.nodes, id) ?? [])
     .filter(({ visits, role, id }) => visits.length > 0 && (role !== "replica" || overloaded.includes(id)))
+    .filter(({ role, id }) => role !== "cache" || !isFailing || harmOf(id) > 0)
     .sort(descending(({ id }) => harmOf(id)));
   const changes = causes
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)

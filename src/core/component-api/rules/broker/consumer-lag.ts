@@ -1,4 +1,4 @@
-import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
@@ -18,22 +18,32 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: slow consumers.",
   check({ node, design }) {
     return consumersOf(node).flatMap(({ to }): readonly Finding[] => {
-      const { backlog, demandPerSecond: arrivalsPerSecond, capacityPerSecond, instancesNeeded, waitsFor } = to.metrics;
+      const {
+        backlog,
+        demandPerSecond: arrivalsPerSecond,
+        capacityPerSecond,
+        instancesNeeded,
+        waitsFor,
+        blockedBy,
+      } = to.metrics;
       if (backlog === null || capacityPerSecond === null) return [];
       const { growthPerSecond, outageMinute } = backlog;
       const isBacklogGrowing = growthPerSecond > 1e-6 * arrivalsPerSecond;
       if (!isBacklogGrowing && (outageMinute.drainMs === null || outageMinute.drainMs <= maxDrainMs)) return [];
       // More consumers wouldn't help, and a nearly saturated dependency has its own finding.
       if (!isBacklogGrowing && backlog.limitedBy !== undefined) return [];
-      // The finding about the overload already reports the backlog.
-      if (isOverloadedOrBlocked(to.metrics)) return [];
-      const cause = findById(design.nodes, waitsFor ?? backlog.limitedBy);
+      const cause = findById(design.nodes, blockedBy ?? waitsFor ?? backlog.limitedBy);
+      // The finding about an overloaded server already reports the backlog. That of a rate limit doesn't.
+      const isBehindServer =
+        cause !== undefined && isOverloaded(cause.metrics) && cause.metrics.limitBasis === undefined;
+      if (isOverloaded(to.metrics) || isBehindServer) return [];
       return [
         {
           title: isBacklogGrowing
             ? `${to.name} can't keep up with ${node.name}`
             : `${to.name} is slow to drain a backlog in ${node.name}`,
-          nodes: [to],
+          nodes: cause === undefined ? [to] : [to, cause],
+          at: [node, to],
           budgetImpact: {
             degraded: cause === undefined ? 1 : 0,
             minutesPerYear: isBacklogGrowing ? minutesPerAverageYear : (outageMinute.drainMs ?? 0) / 60_000,
@@ -54,10 +64,11 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
               ? "Add consumers, or defer non-urgent work."
               : `Reduce the load on ${cause.name}. Additional consumers would also block on it.`,
           prevention:
+            (cause && `Raise the capacity or the limit of ${cause.name}.`) ??
             to.quotaRemedy?.prevention ??
             to.fixedInstances ??
             `Run ${formatCount(to.metrics.instancesRecommended ?? instancesNeeded)} instances of ${to.name} to handle the load with headroom.`,
-          ...(backlog.limitedBy === undefined && addInstancesFix(to)),
+          ...(cause === undefined && addInstancesFix(to)),
         },
       ];
     });

@@ -10,7 +10,6 @@ import { type CallPath, callPathsTo, hasBreaker, maxPathWaitMs } from "./call-pa
 
 export const thirdPartyHangRule: FailureRule<object> = {
   id: "external.slow",
-  reads: "spare-capacity",
   title: "Unresponsive third-party service",
   firesWhen:
     "Calls have no timeout, or have no circuit breaker and a timeout long enough to block all of the caller's threads.",
