@@ -58,10 +58,11 @@ describe("an outage", () => {
     admins reads 10/s -> alb -> gateway x2 -> reports service x3
     guests reads 10/s -> search service x3`;
 
-  it("doesn't blame a consumer for the requests that stall at a service", () => {
+  it("doesn't blame a consumer for the requests that fail at a service", () => {
     const { outages, describeAt } = outagesOf(zoned);
     const zone = outages.findIndex(({ loss, saturated }) => loss.scope === "zone" && saturated.length > 1);
-    expect(describeAt(zone)).toMatch(/Requests stall because the backlog grows by [\d,]+\sreq\/s at API\./);
+    // The API is at 120%. The worker, at 150%, would fail a third.
+    expect(describeAt(zone)).toContain("17% of Users: writes requests fail and 83% are slow.");
   });
 
   it("ranks above the tolerated ones if it causes brief errors", () => {

@@ -55,7 +55,7 @@ test("the drill for a primary database failure reports a 15 s failover and 2,250
   expect(answers.detect).toContain(
     "Alert if the j error rate exceeds 1%. It's 0% normally and 100% during the outage.",
   );
-  expect(answers.impact).toBe("During the 15 s failover, j is down (150 req/s fail).");
+  expect(answers.impact).toBe("During the 15 s failover, all requests fail.");
   expect(answers.respond).toContain("It fails over automatically after 15 s.");
   expect(answers.recover).toBe(
     "Failover takes 15 s, exceeding the 10 s RTO. During that time, 2,250 requests fail. The failed instance recovers after 60 min on average.",
@@ -91,7 +91,7 @@ test("a connection's health check overrides its caller's in the drill and the si
 
 test("the drill for all instances reports 270,000 failed requests in 30 minutes at 150 req/s", () => {
   const answers = answersTo("part", "api");
-  expect(answers.impact).toBe("J is down (150 req/s fail).");
+  expect(answers.impact).toBe("All requests fail.");
   expect(answers.recover).toBe(
     "api recovers after 30 min on average, exceeding the 10 s RTO. By then, 270,000 requests have failed.",
   );

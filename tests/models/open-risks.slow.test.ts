@@ -181,8 +181,8 @@ it("counts an outage that causes an overload separately in the what-if headline"
     formatWhatIfHeadline(whatIf(sketch(text).analysis, catalog, { load: 1 })),
   );
   expect(headlines).toEqual([
-    "1 single point of failure, and 1 more outage fails requests at this load",
-    "No single point of failure, but 1 outage fails requests at this load",
+    "1 single point of failure, and 1 more outage fails or slows requests at this load",
+    "No single point of failure, but 1 outage fails or slows requests at this load",
   ]);
 });
 

@@ -54,7 +54,7 @@ describe("an optional call", () => {
     const { consequences } = whatIf(analysis, catalog, { load: 1 });
     const outageOf = (id: string) => consequences.find(({ loss }) => loss.target === id && loss.scope !== "scenario");
     const ads = outageOf("ads");
-    expect(ads).toMatchObject({ verdict: "degraded", failedPerSecond: 0, journeys: [] });
+    expect(ads).toMatchObject({ verdict: "degraded", after: { failedPerSecond: 0 }, journeys: [] });
     expect(ads && describeFallbacks(analysis.compiled.resolved.design, ads)).toEqual([
       "Callers continue without a response from ads (63.2\u00a0req/s).",
     ]);

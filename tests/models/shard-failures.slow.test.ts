@@ -71,7 +71,7 @@ describe.each(unreplicated.map(([kind, settings]) => [kind, settings(8), setting
 
     it("is a single point of failure in the what-if list and in the risks", () => {
       const { consequence, facts } = instanceFailure(text);
-      expectNear(consequence.failedPerSecond, 125);
+      expectNear(consequence.after.failedPerSecond, 125);
       expect(failsRequests(consequence)).toBe(true);
       expect(facts === null ? "no facts" : describeResponse(facts)).toMatch(/^db has no automatic failover/);
       const { report } = reportOf(text);
@@ -140,7 +140,7 @@ describe("a failed shard", () => {
     const { consequence } = instanceFailure(text);
     expect(failsRequests(consequence)).toBe(false);
     expect(consequence.interruption?.lastsMs).toBeCloseTo(5000);
-    expectNear(consequence.interruption?.failedPerSecond, 125);
+    expectNear(consequence.interruption?.after.failedPerSecond, 125);
     // One-eighth of the requests fail for 5 s of the 20 s run. That's 625 requests, so 16% is four standard errors.
     expectNear(simulated(text, 20, { scenario: "outage" }).journey().errorRate, 1 / 32, 0.16);
   });

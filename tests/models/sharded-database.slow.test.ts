@@ -125,7 +125,7 @@ describe("replicas per shard", () => {
     const { analysis } = reportOf(database({ shards: 4, replicasPerShard: 1, readFrom: "replicas" }, 2400, 800));
     const { consequences } = whatIf(analysis, catalog, { load: 1 });
     const failure = consequences.find(({ loss }) => loss.target === "db/replicas" && loss.isLeast);
-    expect(failure?.failedPerSecond).toBe(0);
+    expect(failure?.after.failedPerSecond).toBe(0);
     expectNear(failure?.moreLoaded.find(({ node }) => node === "db")?.utilizationAfter, 0.8);
   });
 });

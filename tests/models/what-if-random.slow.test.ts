@@ -7,6 +7,7 @@ import { applyEffects } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
+import { offeredRateOf } from "#src/core/what-if/outcome-change.ts";
 import { evaluateEffects } from "#src/core/what-if/variant.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { randomDesign } from "./random-designs.ts";
@@ -71,8 +72,8 @@ it("every failure in any valid design has finite metrics and fails no more reque
       const found = whatIf(analysis, catalog, { load: 1, withSpared: true });
       expect(findInvalidNumbers(found)).toEqual([]);
       for (const { journeys } of found.consequences) {
-        for (const { failedPerSecond, offeredPerSecond } of journeys)
-          expect(failedPerSecond).toBeLessThanOrEqual(offeredPerSecond * (1 + 1e-9));
+        for (const { before, after } of journeys)
+          expect(after.failedPerSecond + after.slowPerSecond).toBeLessThanOrEqual(offeredRateOf(before) * (1 + 1e-9));
       }
     }),
     { seed: 20261219, numRuns: 25 },

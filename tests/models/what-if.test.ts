@@ -1,19 +1,19 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { describeConsequence, describeUserImpact, formatOutageErrors } from "#src/core/what-if/format-what-if.ts";
+import { consequenceJson } from "#src/api/outages-json.ts";
+import { describeUserImpact, formatOutageErrors } from "#src/core/what-if/format-what-if.ts";
 import type { OutageScope } from "#src/core/what-if/outage.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 const fast = serves(0.1, 10);
 
-function consequenceOf(text: DesignText, scope: OutageScope, target: string): Consequence {
+function consequenceOf(text: DesignText, scope: OutageScope, target: string) {
   const { analysis } = reportOf(text);
   const { consequences } = whatIf(analysis, catalog, { load: 1 });
   const found = consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
   if (found === undefined) throw new Error(`No failure case for ${scope} ${target}`);
-  return found;
+  return consequenceJson(found);
 }
 
 function instances(ratePerSecond: number): DesignText {
@@ -38,13 +38,19 @@ it("one of three instances failing leaves 90% utilization at 180 req/s and cause
   expect(overloaded.saturated[0]?.utilization).toBeCloseTo(1.05, 9);
 });
 
-it("reports requests behind a growing queue as stalled, and gives the excess that must fail", () => {
+it("reports the excess of an overload as failed and the rest as slow, and not the journey as down", () => {
   const overloaded = consequenceOf(instances(260), "instance", "api");
-  expect(formatOutageErrors(overloaded)).toEqual(["260/s", "fail or stall"]);
-  expect(describeConsequence(designOf(instances(260)), overloaded).join(" ")).toMatch(
-    /260\sreq\/s fail or stall.*grows by 60\sreq\/s at api.*only that excess fails/,
-  );
-  expect(formatOutageErrors(consequenceOf(instances(260), "part", "api"))).toEqual(["260/s"]);
+  expect(overloaded.after).toEqual({ okPerSecond: 0, slowPerSecond: 200, failedPerSecond: 60 });
+  expect(overloaded.journeys).toMatchObject([{ offeredPerSecond: 260, failedPerSecond: 260, stalls: true }]);
+  expect(formatOutageErrors(overloaded)).toEqual(["23% fail, 77% slow"]);
+  expect(describeUserImpact(designOf(instances(260)), overloaded)).toEqual(["23% of requests fail and 77% are slow."]);
+  expect(formatOutageErrors(consequenceOf(instances(260), "part", "api"))).toEqual(["100% fail"]);
+});
+
+it("names the component that an instance failure leaves at exactly 100%", () => {
+  const full = consequenceOf(instances(200), "instance", "api");
+  expect(full.saturated).toMatchObject([{ node: "api", utilization: 1 }]);
+  expect(formatOutageErrors(full)).toEqual(["100% slow"]);
 });
 
 it("attributes a missed latency SLO to failed requests if the others stay fast", () => {
@@ -60,7 +66,7 @@ it("attributes a missed latency SLO to failed requests if the others stay fast",
     ({ loss }) => loss.target === "points",
   );
   expect(describeUserImpact(designOf(text), present(consequence)).join(" ")).toContain(
-    "misses its p99 latency SLO because 10% of requests fail",
+    "10% of requests fail. J misses its p99 latency SLO.",
   );
 });
 
@@ -85,7 +91,7 @@ function zones(ratePerSecond: number): DesignText {
   };
 }
 
-it("a zone outage doubles the other zone's load, which is fine at 800 req/s but fails all requests at 1,200 req/s", () => {
+it("a zone outage doubles the other zone's load, which is fine at 800 req/s but an overload at 1,200 req/s", () => {
   const survivable = consequenceOf(zones(800), "zone", "za");
   expect(survivable).toMatchObject({
     verdict: "fine",
@@ -99,9 +105,9 @@ it("a zone outage doubles the other zone's load, which is fine at 800 req/s but 
     verdict: "lost",
     failedPerSecond: 1200,
     saturated: [{ node: "b", utilization: 1.2 }],
-    // The backlog grows at 200 req/s during the 30-minute outage and then drains at 400 req/s.
+    // The backlog holds a minute of 1,000 req/s. After the 30-minute outage, it drains at 400 req/s.
     aftermath: { node: "b" },
-    recoveryMs: expect.closeTo(2_700_000, 3),
+    recoveryMs: expect.closeTo(1_950_000, 3),
     meetsRecoveryTime: false,
   });
 });
@@ -151,7 +157,8 @@ it("retries triple the load after a failure and exhaust the threads of upstream 
   // threads.
   const enough = consequenceOf(slow, "instance", "store");
   expect(enough.saturated.map(({ node }) => node)).toEqual(["store"]);
-  expect(enough.saturated[0]?.utilization).toBeCloseTo((3 * 130) / 125, 6);
+  expect(enough.saturated[0]?.utilization).toBeCloseTo(130 / 125, 6);
+  expect(enough.saturated[0]?.growthPerSecond).toBeCloseTo(3 * 130 - 125, 3);
   expect(enough.failedPerSecond).toBeCloseTo(130, 6);
   // With only 300 threads, the front service also saturates.
   const few = consequenceOf({ ...chain(300), ratePerSecond: 130 }, "instance", "store");

@@ -116,8 +116,12 @@ describe("a zone count of 3", () => {
             expected.recoveryMs,
             expected.dataLosses.length,
           ]);
-          expectClose(actual.failedPerSecond, expected.failedPerSecond, 1e-6);
-          expectClose(actual.interruption?.failedPerSecond ?? 0, expected.interruption?.failedPerSecond ?? 0, 1e-6);
+          expectClose(actual.after.failedPerSecond, expected.after.failedPerSecond, 1e-6);
+          expectClose(
+            actual.interruption?.after.failedPerSecond ?? 0,
+            expected.interruption?.after.failedPerSecond ?? 0,
+            1e-6,
+          );
           expectClose(actual.fullestNext?.utilization, expected.fullestNext?.utilization, 1e-6);
         }
       }),
@@ -158,7 +162,7 @@ describe("a zone outage", () => {
   ])("of %s with %j in %d zones fails %d of the writes in every model", (kind, settings, zones, failed, total) => {
     const design = designOf(single(kind, settings, zones));
     const { outage, journey } = analyze(design);
-    expectClose(outage().failedPerSecond, 100 * failed, 1e-6);
+    expectClose(outage().after.failedPerSecond, 100 * failed, 1e-6);
     // Overlaps with instance failures add seconds per year.
     expect(journey.downtimeMinutesPerYear - downtimeOf(single(kind, settings))).toBeCloseTo(
       total * zoneMinutesPerYear,

@@ -1,9 +1,12 @@
 import { outgoingEdges, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerRates, flushedFraction, flushesOf } from "#src/core/compile/results/backlog-report.ts";
+import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import { retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
 import { type ConsumerRates, drainMs } from "#src/core/engine/messaging/backlog.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
 import type { BacklogConsequence, RecoveryDelay } from "./outage-impact-types.ts";
 import { brokerLimitsOf, isDelivery } from "./queue-limits.ts";
@@ -40,20 +43,38 @@ function consumersOf(baseline: Baseline, { compiled, solution }: SettledCascade)
       delivered += rate;
       completed += rate * (solution.routines[compiled.model.calls[call]?.routine ?? -1]?.successRatio ?? 0) * flushed;
     }
-    const rates = () =>
-      consumerRates(
-        baseline.analysis,
-        baseline.solution,
-        baseline.analysis.compiled.model.nodeIds.indexOf(id),
-        (callee) => (compiled.state.down.has(callee) && 1 - completed / delivered) || 1,
-      );
+    const rates = () => drainRates(baseline, id, compiled.state.down, 1 - completed / delivered || 1);
     return { node, id, deliveries, usual, delivered, completed, rates };
   });
 }
 
+/** Every message that a failed dependency left behind calls it again, so it blocks a worker for longer than average. */
+function drainRates(
+  { analysis, solution, nodes }: Baseline,
+  id: string,
+  down: ReadonlySet<string>,
+  failedFraction: number,
+): ConsumerRates | null {
+  const { compiled, loadIndependent } = analysis;
+  const { index, serving } = required(compiled.resolved.nodeById.get(id), "consumer");
+  const rates = consumerRates(analysis, solution, index, (callee) => (down.has(callee) ? failedFraction : 1));
+  const own = stationResultOf(compiled, solution, index);
+  if (!rates || !own || !serving?.holdsWorkerWhileWaiting) return rates;
+  const extraMs = sumBy(loadIndependent.consumerUsage(index), ({ of, resource, perMessage }) => {
+    const callee = compiled.model.nodeIds[compiled.stationOfNode.indexOf(resource)] ?? "";
+    if (of !== "stations" || !down.has(callee)) return 0;
+    const extraCalls = Math.max(0, Math.min(1, perMessage / failedFraction) - perMessage);
+    return extraCalls * (nodes.get(callee)?.residenceMs.mean ?? 0);
+  });
+  const { arrivalsPerSecond, capacityPerSecond } = rates;
+  const ownCapacity = Math.max(own.capacityPerSecond, capacityPerSecond);
+  const spare = (ownCapacity - arrivalsPerSecond) / (1 + ratioOrZero(extraMs, own.meanServiceMs));
+  return { arrivalsPerSecond, capacityPerSecond: Math.min(capacityPerSecond, arrivalsPerSecond + spare) };
+}
+
 /**
  * Computes each consumer's backlog during an outage. It grows at the baseline message rate times the fraction of
- * messages that now fail or stall.
+ * messages that now fail or wait.
  */
 export function computeBacklogs(
   baseline: Baseline,

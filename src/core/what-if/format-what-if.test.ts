@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { outcomeOf } from "#src/core/engine/model/journey-outcome.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { describeDataLoss, formatSlowestP99 } from "./format-what-if.ts";
 
@@ -13,12 +14,12 @@ test.each([
 test("names the journey of a p99 change, and omits a p99 that barely changes", () => {
   const design = sketchFrom("users 10/s -> api\nstaff 1/s -> admin api");
   const [{ id = "", name = "" } = {}] = design.journeys.values();
-  const cellOf = (afterMs: number | null, verdict = "degraded") =>
+  const cellOf = (afterMs: number | null, slow = 1) =>
     formatSlowestP99(design, {
       slowest: { journey: id, beforeMs: 100, afterMs },
-      journeys: [{ id, verdict } as never],
+      journeys: [{ id, after: outcomeOf(10, { ok: 0, slow }) } as never],
     });
   expect(cellOf(200)).toEqual([expect.stringMatching(/^100\sms → 200\sms$/), name]);
   expect(cellOf(100.1)).toEqual([]);
-  expect([cellOf(null, "lost")[0], cellOf(null)[0]]).toEqual(["Down", "Overloaded"]);
+  expect([cellOf(null, 0)[0], cellOf(null)[0]]).toEqual(["Down", "Unbounded"]);
 });

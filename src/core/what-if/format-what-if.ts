@@ -92,7 +92,7 @@ function formatSpofSummary(whatIf: WhatIf): string {
   const others = likely.filter((outage) => failsRequests(outage) && !singlePoints.includes(outage.loss.target)).length;
   if (others === 0) return summary;
   const subject = count === 0 ? `but ${formatCount(others)}` : `and ${formatCount(others)} more`;
-  return `${summary}, ${subject} ${others === 1 ? "outage fails" : "outages fail"} requests at this load`;
+  return `${summary}, ${subject} ${others === 1 ? "outage fails or slows" : "outages fail or slow"} requests at this load`;
 }
 
 /** Whether requests fail or wait in a backlog until the repair, even if only one shard's. A failover doesn't count. */

@@ -1,4 +1,4 @@
-import { upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
+import { requestDeadlineMs, upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
@@ -102,9 +102,12 @@ function pendingVisits(baseline: Baseline, { compiled, solution }: SettledCascad
   const { model, callsOfEdge } = baseline.analysis.compiled;
   const pending: { readonly routine: number; readonly count: number }[] = [];
   for (const { node, index } of compiled.resolved.nodes) {
-    const growth = stationResultOf(compiled, solution, index)?.backlogGrowthPerSecond;
-    if (!growth) continue;
-    const seconds = (growth * forMs) / 1000 / Number(baseline.nodes.get(node.id)?.demandPerSecond);
+    const result = stationResultOf(compiled, solution, index);
+    if (!result?.backlogGrowthPerSecond) continue;
+    // As in the timeline, a queue drops the requests that outlast their deadline.
+    const deadlineMs = requestDeadlineMs(compiled, compiled.stationOfNode[index] ?? -1);
+    const queued = Math.min(result.backlogGrowthPerSecond * forMs, result.capacityPerSecond * deadlineMs) / 1000;
+    const seconds = queued / Number(baseline.nodes.get(node.id)?.demandPerSecond);
     for (const [routine, item] of model.routines.entries())
       if (model.nodeIds[item.node] === node.id && item.edge === null)
         pending.push({ routine, count: seconds * Number(flowsOf(baseline).synchronous.visits[routine]) });

@@ -25,14 +25,14 @@ test("a backlog is marked on its broker, and its consumer is the cause", () => {
   expect(marks).toMatchObject([
     { role: "changed", label: "8× traffic" },
     { node: "queue", role: "affected", label: "4.3M backlog" },
-    { node: "worker", role: "cause", label: "400% util" },
+    { node: "worker", role: "cause", label: "400% of capacity" },
   ]);
 });
 
 test("the sentence names only the overload that traffic reaches", () => {
   const { reason, marks } = answerOf(twoServices(serves(200), serves(300)), spike(4, 7200));
-  expect(reason).toBe("because api is overloaded.");
-  expect(marks.map(({ label }) => label)).toEqual(["4× traffic", "200% util", "Next: 133% util"]);
+  expect(reason).toBe("because api is overloaded. Recovery takes 2\u00a0min.");
+  expect(marks.map(({ label }) => label)).toEqual(["4× traffic", "200% of capacity", "Next limit"]);
 });
 
 test("a CPU limit that a spike doesn't reach doesn't slow a blocking caller", () => {
@@ -82,8 +82,8 @@ const autoscaled = oneService(serves(25, { instances: 2, maxInstances: 40, dispa
 
 test("a spike that ends before scaling shows the load on the running instances, and sizes its fix for the spike", () => {
   const { reason, marks, fixes } = answerOf(autoscaled, spike(3, 10));
-  expect(reason).toBe("because api can't scale fast enough.");
-  expect(marks).toMatchObject([{ label: "3× traffic" }, { role: "cause", label: "200% util" }]);
+  expect(reason).toBe("because api can't scale fast enough. Recovery takes 30\u00a0s.");
+  expect(marks).toMatchObject([{ label: "3× traffic" }, { role: "cause", label: "200% of capacity" }]);
   // 300 req/s need 300 / (25 × 0.7) instances.
   expect(fixes).toMatchObject([{ title: "Scale api from 6 to at least 18 instances ahead of time" }]);
 });
@@ -131,7 +131,7 @@ test("a lost instance has errors in the outage table, and its answer shows a jou
   const design = sketchFrom("users 10/s -> load balancer -> api x4\nadmins 1/s -> report service 900 ms");
   const state = solve(design);
   const { consequences } = whatIf(state.analysis, state.catalog, { load: 1, among: ({ target }) => target === "api" });
-  expect(formatOutageErrors(present(consequences[0]))).toEqual(["2.5/s", expect.stringMatching(/^for \d/)]);
+  expect(formatOutageErrors(present(consequences[0]))).toEqual(["23% fail", expect.stringMatching(/^for \d/)]);
   const answer = runToEnd(
     answerQuestion(state, { type: "failure", effects: [{ type: "down", target: "api", amount: 1 }] }),
   );
@@ -139,8 +139,8 @@ test("a lost instance has errors in the outage table, and its answer shows a jou
 });
 
 test.each([
-  ["zone:1", 600 * 30 + 5 * 60, /^up to 605\/s for 1\smin$/],
-  ["zone:2", 300 * 30, /^300\/s for 30\ss$/],
+  ["zone:1", 600 * 30 + 5 * 60, /^up to 50% fail for 1\smin$/],
+  ["zone:2", 300 * 30, /^25% fail for 30\ss$/],
 ])("the row of %s has the same errors as its answer, including those before health checks", (target, failed, cell) => {
   const state = solve(
     sketchFrom(
@@ -152,7 +152,7 @@ test.each([
   expect(answer.ok && answer.value.impact?.failedRequests).toBe(failed);
   expect(formatOutageErrors(present(consequences[0])).join(" ")).toMatch(cell);
   expect(describeUserImpact(state.design, present(consequences[0]))[0]).toMatch(
-    new RegExp(`Users: reads.*In total, ${failed.toLocaleString("en-US")} requests fail`),
+    new RegExp(`% of requests fail.*In total, ${failed.toLocaleString("en-US")} requests fail`),
   );
 });
 
@@ -177,7 +177,7 @@ const withWorker = (api: object, worker: object): DesignText => ({
 test("a zone outage's errors are blamed on the failover, and its lost consumer is a risk with a fix", () => {
   const text = withWorker({ instances: 3 }, serves(200));
   const { sentence, fixes } = answerOf(text, zoneDown);
-  expect(sentence).toMatch(/because the failover of db takes 30 s.* and worker is down/);
+  expect(sentence).toMatch(/^For 30 s, all requests fail because the failover of db takes 30 s\. /);
   expect(fixes).toMatchObject([{ title: "Spread worker over zones" }]);
   expect(reportOf(text).report.risks.map(({ title }) => title)).toContain("A zone outage takes down worker");
 });
@@ -190,11 +190,11 @@ test("a pair of failures isn't described by an overload that no request waits fo
 
 test("a slowdown is blamed on the component that requests wait for, despite a larger backlog of messages", () => {
   const { reason } = answerOf(withWorker(serves(50, { instances: 3, maxInstances: 40 }), serves(120)), spike(2, 3600));
-  expect(reason).toBe("because api can't scale fast enough and worker is overloaded.");
+  expect(reason).toBe("because api can't scale fast enough. Recovery takes 4\u00a0h.");
 });
 
-test("a gateway's timeouts are marked, and a note explains the utilization behind another overload", () => {
-  const { marks, notes } = answerOf(
+test("a gateway's timeouts are marked, and an overload behind another counts only what reaches it", () => {
+  const { marks } = answerOf(
     {
       nodes: [
         ["client", "client"],
@@ -213,7 +213,7 @@ test("a gateway's timeouts are marked, and a note explains the utilization behin
     spike(4, 3600),
   );
   expect(marks[1]).toMatchObject({ node: "gateway", label: expect.stringMatching(/^(99.*|100)% fail/) });
-  expect(notes).toContain("The utilization of b includes requests that another overload stops first.");
+  expect(marks.at(-1)?.label).toBe("150% of capacity");
 });
 
 test("a backlog that new instances release exceeds a rate limit downstream", () => {
@@ -229,8 +229,8 @@ test("a backlog that new instances release exceeds a rate limit downstream", () 
   expect(failedRequests / ((40 * peakBacklog) / 95 - 40)).toBeCloseTo(1, 1);
 });
 
-test("a note explains that utilization excludes throttled requests", () => {
-  const { marks, notes } = answerOf(
+test("a card excludes throttled requests", () => {
+  const { marks } = answerOf(
     {
       nodes: [
         ["client", "client"],
@@ -245,7 +245,7 @@ test("a note explains that utilization excludes throttled requests", () => {
     spike(4, 3600),
   );
   expect(marks[2]?.utilization).toBeCloseTo(200 / 1000, 2);
-  expect(notes).toContain("Downstream utilization excludes the requests throttled by fn.");
+  expect(marks[2]?.label).toBe("20% busy");
 });
 
 test.each([
@@ -367,10 +367,9 @@ test("no message leaves the backlog while its batch's target is down, if some co
 });
 
 test.each([
-  [600_000, /^because .*health checks take .* and Billing is down\.$/],
-  [6_000_000, /^because Billing is down and health checks take/],
-  [360_000_000, /^because Billing is down\.$/],
-])("a zone outage of %d ms names the causes of its errors, largest first", (forMs, reason) => {
+  [30_000, /^because health checks take 1\smin\. In total/],
+  [600_000, /^because Billing is down\. With the extra errors of the first 1\smin, about 26,000 requests fail\.$/],
+])("a zone outage of %d ms names the cause of the errors that it quotes", (forMs, reason) => {
   const design = sketchFrom(`design (3 zones)
 users 1000/s -> lb (load balancer) x3 -> api x6
 staff (client) 10/s -> billing (service) x1`);

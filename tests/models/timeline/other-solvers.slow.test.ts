@@ -154,7 +154,9 @@ test.each(sampleOf(realisticDesigns, 5))(
         outage.effects.map((effect) => ({ ...effect, forMs: 3_600_000 })),
       ).impact;
       const failed = timeline.find(({ atMs }) => atMs === 3_600_000)?.failedPerSecond ?? Number.NaN;
-      expect.soft(failed / total, `${outage.scope} ${outage.target}`).toBeCloseTo(steady.failedPerSecond / total, 2);
+      expect
+        .soft(failed / total, `${outage.scope} ${outage.target}`)
+        .toBeCloseTo((steady.after.failedPerSecond - steady.before.failedPerSecond) / total, 2);
     }
   },
 );

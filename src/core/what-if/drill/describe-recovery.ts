@@ -1,3 +1,4 @@
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { countErrors } from "../describe-journey-impact.ts";
@@ -48,7 +49,9 @@ function describeDowntime({ design, consequence, node, extent, name, kind }: Out
   sentences.push(
     `${subject} recovers after ${formatDurationMs(loss.repairMs)} on average${note}${formatRtoClause(design, consequence, loss.repairMs)}.`,
   );
-  if (untilRepair >= 0.5) sentences.push(`By then, ${formatCount(Math.round(untilRepair))} requests have failed.`);
+  // A queue fails requests only once it's full, so that count takes a timeline.
+  if (untilRepair >= 0.5 && !isBacklogged(consequence.after))
+    sentences.push(`By then, ${formatCount(Math.round(untilRepair))} requests have failed.`);
   return sentences;
 }
 

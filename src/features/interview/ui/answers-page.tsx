@@ -1,23 +1,24 @@
 import { useMemo } from "react";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
-import { formatCount } from "#src/core/util/format.ts";
-import { countFailedRequests } from "#src/core/what-if/drill/describe-recovery.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { buildDrill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { extentOf } from "#src/core/what-if/drill/outage-facts.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
+import {
+  formatOutageErrors,
+  formatOutageName,
+  formatOutageVerdict,
+  outageLevelOf,
+} from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { ChoiceList } from "./choice-list.tsx";
 import styles from "./drill.module.css";
 import type { DrillPageProps } from "./drill-dialog.tsx";
 import { EditableAnswer } from "./editable-answer.tsx";
 
-const verdictDisplay = {
-  lost: { state: "over", label: "Outage" },
-  degraded: { state: "near", label: "Degraded" },
-  fine: { state: "ok", label: "No impact" },
-} as const;
+const chipStates = { lost: "over", degraded: "near", brief: "near", fine: "ok" } as const;
 
 /** Lists all failures by impact and shows the six drill steps for the selected failure. */
 export function AnswersPage({ context, whatIf, view, onViewChange }: DrillPageProps) {
@@ -46,7 +47,7 @@ export function AnswersPage({ context, whatIf, view, onViewChange }: DrillPagePr
         items={ranked}
         selected={selected}
         nameOf={({ loss }) => formatOutageName(design, loss)}
-        describe={summarizeFailure}
+        describe={(consequence) => summarizeFailure(whatIf, consequence)}
         onSelect={({ loss }) => onViewChange({ ...view, node: loss.target, extent: extentOf(loss) })}
       />
       <section className={styles["content"]} aria-label={`${drill.title} fails`}>
@@ -73,14 +74,11 @@ function keyOf({ loss }: Consequence): string {
   return `${loss.scope} ${loss.target}`;
 }
 
-function summarizeFailure(consequence: Consequence) {
-  const { state, label } = verdictDisplay[consequence.verdict];
-  return { key: keyOf(consequence), detail: describeImpact(consequence), badge: <Chip state={state}>{label}</Chip> };
-}
-
-function describeImpact(consequence: Consequence): string {
-  const { duringFailover, untilRepair } = countFailedRequests(consequence);
-  const failed = Math.round(duringFailover + untilRepair);
-  if (failed > 0) return `${formatCount(failed)} requests fail`;
-  return consequence.verdict === "fine" ? "No user impact" : "Requests are delayed or slower";
+function summarizeFailure(whatIf: WhatIf, consequence: Consequence) {
+  const label = capitalize(formatOutageVerdict(whatIf, consequence));
+  return {
+    key: keyOf(consequence),
+    detail: formatOutageErrors(consequence).join(" ") || "No requests fail",
+    badge: <Chip state={chipStates[outageLevelOf(consequence)]}>{label}</Chip>,
+  };
 }
