@@ -9,6 +9,7 @@ import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/sim
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { timedImpact } from "#src/core/transient/timed-impact.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
@@ -69,7 +70,9 @@ test("sizes an overload and the one behind it by the utilization law", () => {
   expect(again.fixes).toEqual([]);
   // Once applied, the fixes are in the normal bill.
   const promised = found.rows.map(({ withFixes }) => withFixes?.text);
-  expect(again.rows.map(({ whatIf }) => whatIf.text)).toEqual(promised.slice(0, -1));
+  // An answer without slow requests has no row for them.
+  const results = found.rows.map(({ label }) => again.rows.find((row) => row.label === label)?.whatIf.text ?? "0%");
+  expect(results.slice(0, -1)).toEqual(promised.slice(0, -1));
   const prices = found.fixes.map(({ detail }) => Number.parseFloat(detail.slice(1)));
   expect(Number(promised.at(-1)?.slice(1))).toBeCloseTo(
     prices.reduce((sum, price) => sum + price),
@@ -204,7 +207,7 @@ test("fixes the most likely pair, and links to its question", () => {
 test("the p99 row shows a slowdown's failures, and the SLO that its fix still misses", () => {
   const design = designOf("users writes 40/s p99 < 2s -> api x2 -> stripe: timeout 3s");
   const [p99] = answer(design, failure({ type: "slow", target: "stripe", amount: 5 })).rows;
-  expect(p99?.whatIf.text).toMatch(/^3\ss \(\d+% fail\)$/);
+  expect(p99?.whatIf.text).toMatch(/^3\ss \(excludes errors\)$/);
   expect(p99?.withFixes?.text).toMatch(/\(misses 2\ss SLO\)$/);
 });
 
@@ -295,4 +298,15 @@ test.each([
   const found = verified(design, { type: "failure", effects: [{ type: "down", ...outage }] });
   expect(titlesOf(found)).toEqual([title]);
   expect(found.impactWithFixes?.failedRequests).toBeCloseTo(100 * 60, -2);
+});
+
+test("offers one priced split if two consumers need more partitions", () => {
+  const design = designOf(
+    "users writes 1k/s -> api x9 -> kafka (6 partitions) -> indexer x6 300/s each, loader x6 250/s each",
+  );
+  const { fixes } = verified(design, spike(4));
+  expect(fixes.map(({ title }) => title)).toEqual([expect.stringMatching(/^Split Kafka .* of Loader and Indexer$/)]);
+  const costOf = (priced: Design): number => Number(solve(priced).report.cost.monthlyTotal);
+  const added = costOf(edited(design, fixes[0]?.edit ?? {})) - costOf(design);
+  expect(fixes[0]?.detail).toContain(`${formatCostDelta(added)}/month`);
 });

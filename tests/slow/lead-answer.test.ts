@@ -86,9 +86,18 @@ describe("the lead fixes", () => {
   test("include the overload that the first one hides, and say so", () => {
     const state = solveText("users 12k/s -> api x1 -> orders db");
     const [fix] = leadFixes(state);
-    expect(fix?.title).toMatch(/API, plus 1\smore change$/);
-    expect(fix?.note).toContain("Orders DB");
+    expect(fix?.title).toMatch(/API and move Orders DB to 32\svCPUs$/);
     expect(fix && reportAfter(state.design, fix).verdict.passed).toBe(true);
+  });
+
+  test("address a missed SLO that leads, with the overload but no unrelated provider", () => {
+    const state = solveText(
+      "buyers writes 20/s 99.9% availability -> api x3 -> bank (external) 99.5%; api ~> sqs -> worker -> ses\n" +
+        "staff 20/s -> portal (service) x3 -> maps (external) 99.5%",
+    );
+    const [fix] = leadFixes(state);
+    expect(fix?.title).toMatch(/^Add a fallback provider for Bank, and request a quota increase/);
+    expect(fix && reportAfter(state.design, fix).verdict.overloaded).toBe(false);
   });
 
   test("give advice without an edit if no change meets the SLO", () => {

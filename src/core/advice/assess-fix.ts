@@ -1,11 +1,17 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
-import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { insufficientRedundancyRuleId, issueKeyOf } from "#src/core/risks/classify-risk.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
-import { findExceededLimit, type ReportChange, toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
+import {
+  findExceededLimit,
+  onTimeRatioOf,
+  type ReportChange,
+  toleratedErrorRate,
+} from "#src/core/risks/exceeded-limit.ts";
 import { type ImpactMetric, impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { outageOf } from "#src/core/risks/risk-failure.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
@@ -112,6 +118,11 @@ function estimatedImprovement({ budgetShare }: Risk, remaining: readonly Risk[])
     : null;
 }
 
+/** A journey that wasn't checked can't count in a fix's favor. */
+export function okShareOf(journey: Pick<JourneyReport, "outcome"> | undefined): number {
+  return journey?.outcome ? sharesOf(journey.outcome).ok : 0;
+}
+
 function slowdown(design: Design, { before, after }: ReportChange): string | null {
   for (const next of after.journeys) {
     const old = itemById(before.journeys, next.id);
@@ -119,7 +130,7 @@ function slowdown(design: Design, { before, after }: ReportChange): string | nul
     if (old === undefined || from === null || to === null) continue;
     const meetsSlos = next.targets.length > 0 && next.targets.every(({ met }) => met);
     // Accept higher latency if more requests succeed.
-    const succeedsMore = next.answeredRatio > old.answeredRatio + toleratedErrorRate;
+    const succeedsMore = onTimeRatioOf(next) > onTimeRatioOf(old) + toleratedErrorRate;
     if (meetsSlos || succeedsMore || to <= Math.max(from * toleratedSlowdown.factor, from + toleratedSlowdown.ms))
       continue;
     const name = journeyName(design, next.id);

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import type { ModelGap } from "#src/core/compile/refinement/model-gap.ts";
+import { outcomeOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -19,11 +20,11 @@ interface Metrics {
 
 function reportWith({ utilization = 0.1, errorRate = 0, slos = [] }: Metrics): AnalysisReport {
   const availability = 0.999;
-  const answeredRatio = availability * (1 - errorRate);
+  const outcome = outcomeOf(10, { ok: 1 - errorRate, slow: 0 });
   return {
     ...report,
     nodes: report.nodes.map((node) => ({ ...node, demandUtilization: utilization })),
-    journeys: report.journeys.map((each) => ({ ...each, errorRate, availability, answeredRatio })),
+    journeys: report.journeys.map((each) => ({ ...each, availability, outcome })),
     verdict: { ...report.verdict, slos },
   };
 }

@@ -1,8 +1,9 @@
 import type { ModelGap } from "#src/core/compile/refinement/model-gap.ts";
-import { maxErrorRate, successRateWithoutOutages } from "#src/core/compile/results/slo-verdict.ts";
+import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { passesAsRead, type SloResult } from "#src/core/results/verdict-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { okShareOf } from "./assess-fix.ts";
 
 /** Above this utilization, queueing delay is about ten times the work, so a change hasn't fixed the component. */
 export const maxFixedUtilization = 0.9;
@@ -35,7 +36,7 @@ function failsInBursts({ isUnstable, cycleMs }: ModelGap): boolean {
 
 function meetsSlos(journey: JourneyReport, slos: readonly SloResult[]): boolean {
   if (journey.offeredPerSecond === 0) return true;
-  const analyticErrorRate = Math.max(0, 1 - successRateWithoutOutages(journey));
+  const analyticErrorRate = 1 - okShareOf(journey);
   // Timeouts and rejections are tail events. Stretching an exponential tail by m raises a probability p to p^(1/m).
   const errorRate = analyticErrorRate ** (1 / tailMargin);
   if (errorRate > maxErrorRate) return false;

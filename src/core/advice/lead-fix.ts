@@ -3,7 +3,8 @@ import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
-import { formatMoney, inSentence } from "#src/core/util/format.ts";
+import { inSentence } from "#src/core/util/format.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
 
 /** One way to end the problem that the lead sentence names. The fixes of a design are alternatives. */
 export interface LeadFix {
@@ -24,7 +25,7 @@ export interface LeadFix {
 export function formatActionCost({ monthlyCost }: Pick<LeadFix, "monthlyCost">): string {
   if (monthlyCost === null) return "Not priced";
   if (Math.abs(monthlyCost) < 0.5) return "No added cost";
-  return `${monthlyCost > 0 ? "+" : "Saves "}${formatMoney(Math.max(1, Math.abs(monthlyCost)))}/month`;
+  return `${monthlyCost > 0 ? "+" : "Saves "}${formatCostDelta(monthlyCost)}/month`;
 }
 
 /** Example: "60% utilization, +$70/month". */

@@ -13,9 +13,10 @@ import {
   sloMetric,
 } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
+import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
-import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import {
@@ -117,24 +118,17 @@ function rateLimitAdvice(design: Design, node: NodeReport): Advice | null {
 
 function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
   const node = maxBy(
-    report.nodes.filter(
-      (candidate) =>
-        candidate.waitsFor === null && candidate.blockedBy === undefined && candidate.demandUtilization >= 1,
-    ),
+    report.nodes.filter((each) => isOverloaded(each) || isThrottled(each)),
     (item) => item.demandUtilization,
   );
-  return node === undefined ? null : (rateLimitAdvice(design, node) ?? overloadAdvice(design, report, node));
+  // A full pool or a retry storm can overload a component that has capacity to spare.
+  if (node === undefined || node.demandUtilization <= utilizationTarget) return null;
+  return rateLimitAdvice(design, node) ?? overloadAdvice(design, node);
 }
 
-function overloadAdvice(design: Design, report: AnalysisReport, node: NodeReport): Advice {
+function overloadAdvice(design: Design, node: NodeReport): Advice {
   const name = nodeName(design, node.id);
   const { demandUtilization } = node;
-  // The component can scale, but that alone only moves the overload to the next one.
-  const fix = openRisks(report.risks).find((risk) => isOverload(risk) && risk.nodes[0] === node.id)?.fix;
-  if (fix != null) {
-    const benefit = `${name} is at ${formatUtilization(demandUtilization)} utilization. The components behind it will then need more capacity too`;
-    return { node: node.id, title: fix.title, benefit };
-  }
   const excess = formatPercent(1 - utilizationTarget / demandUtilization, { digits: 2 });
   return {
     node: node.id,

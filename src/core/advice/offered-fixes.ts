@@ -5,11 +5,12 @@ import type { Design } from "#src/core/design/document.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, VariantBudget } from "#src/core/what-if/variant.ts";
-import { assessFix, rulesToRecheck, survivesOneFailure } from "./assess-fix.ts";
+import { assessFix, okShareOf, rulesToRecheck, survivesOneFailure } from "./assess-fix.ts";
 
 /** Maps each finding key to its fix, or to null if the fix was rejected. An unchecked fix has no entry. */
 export type OfferedFixes = Readonly<Record<string, Fix | null>>;
@@ -32,7 +33,8 @@ export function offeredFixes(
   // One variant verifies the same fix for several components, unless requests fail or stall. Relieving one component
   // then adds load to others, which their own fixes would hide.
   const isHealthy =
-    !state.report.verdict.overloaded && state.report.journeys.every(({ errorRate }) => !(Number(errorRate) > 1e-3));
+    !state.report.verdict.overloaded &&
+    state.report.journeys.every((journey) => okShareOf(journey) >= 1 - toleratedErrorRate);
   const pending = isHealthy
     ? [...groupBy(byEdit, ([first]) => first?.fix.action ?? first?.risk.rule).values()]
     : byEdit.map((each) => [each]);

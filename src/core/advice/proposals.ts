@@ -8,6 +8,7 @@ import type { Design, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { sortByCostEffectiveness } from "#src/core/metrics/text/availability-text.ts";
 import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import type { InstancePlan, PlannedChange } from "#src/core/planning/instances/instance-plan.ts";
@@ -43,10 +44,13 @@ export function corrections(state: SolvedState, shown: AnalysisReport, budget: V
   const { design } = state;
   const missed = new Set(missedSlos(shown.verdict).map(({ type }) => type));
   const needsRedundancy = missed.has("availability") && !shown.verdict.overloaded;
+  const unavailable = missedSlos(shown.verdict).find((slo) => slo.type === "availability");
+  const dependencies = new Set(unavailable && reachedBy(design, unavailable.journey));
   const mayHelp = (risk: Risk): boolean => {
     if (shown.verdict.overloaded && risk.waitsForReview) return false;
     if (risk.budget === "money") return missed.has("budget");
-    if (impactMetricOf(risk)?.name === "downtime") return needsRedundancy;
+    if (impactMetricOf(risk)?.name === "downtime")
+      return needsRedundancy && dependencies.has(ownerId(risk.nodes[0] ?? ""));
     return !risk.waitsForReview || impactMetricOf(risk) !== undefined;
   };
   const needsCapacity = shown.verdict.overloaded || shown.verdict.collapse !== undefined || missed.has("latency");
@@ -93,9 +97,7 @@ function instanceChanges(report: AnalysisReport, plan: InstancePlan | null): rea
     }
     return [...counts.values()];
   }
-  // A caller that blocks on a component that stays saturated would be sized for an unbounded wait.
-  const stuck = new Set([...plan.stuck, ...plan.unitChanges].map(({ node }) => node));
-  return plan.changes.filter(({ node }) => !stuck.has(itemById(report.nodes, node)?.waitsFor ?? ""));
+  return plan.changes;
 }
 
 function scaleOutProposal(

@@ -1,14 +1,27 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Fit, fitLoad, type Sizer } from "#src/core/planning/scaling/fit-load.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
-import type { Need, Remedy, RemedyType } from "#src/core/remedies/remedy.ts";
+import {
+  adjustsSplit,
+  changeKey,
+  finalChange,
+  type Need,
+  type Remedy,
+  type RemedyText,
+  type RemedyType,
+} from "#src/core/remedies/remedy.ts";
 import { firstRemedy } from "#src/core/remedies/remedy-catalog.ts";
 import type { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { fixOf } from "#src/core/remedies/remedy-fix.ts";
 import { createTrial, type Trial } from "#src/core/remedies/usages.ts";
-import { joinNonEmpty, keyBy, runToEnd, unique } from "#src/core/util/collections.ts";
+import { groupBy, joinNonEmpty, keyBy, runToEnd, unique } from "#src/core/util/collections.ts";
+import { inSentence } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { required } from "#src/core/util/required.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type VariantBudget } from "#src/core/what-if/variant.ts";
 
@@ -16,8 +29,8 @@ import { evaluateVariant, type VariantBudget } from "#src/core/what-if/variant.t
 export interface Relief {
   readonly title: string;
   readonly type: RemedyType;
-  /** The titles of the other remedies. */
-  readonly others: readonly string[];
+  /** A sentence that lists the changes that the title only summarizes. Can be empty. */
+  readonly note: string;
   readonly tradeOff: string;
   readonly edit: DesignEdit;
 }
@@ -46,35 +59,10 @@ export function* reliefsFor(
   const fitWith = (isAllowed: (remedy: Remedy) => boolean): Fit => {
     const choose: Sizer["choose"] = (context, need) => remediesFor(context, need, need.node === node && isAllowed);
     const sizer = { given: design, target: utilizationTarget, relaxed, waived: new Set<string>(), evaluate, choose };
-    return runToEnd(fitLoad(sizer, { design, trial, applied: [] }, report.load, true));
+    return runToEnd(fitLoad(sizer, { design, trial, applied: [] }, report.load));
   };
   const ownRemedies = ({ applied }: Fit): Remedy[] =>
     applied.filter(({ need }) => need?.node === node).map(({ remedy }) => remedy);
-  function* reliefOf(fit: Fit): Generator<Relief, void, undefined> {
-    // A later round can correct the size that an earlier one chose.
-    const all = [...fit.applied.filter(({ need }) => need?.node === node), ...fit.applied];
-    // Two consumers can each need a split of the same stream.
-    const latest = keyBy(
-      all,
-      ({ remedy, need }) => `${remedy.type} ${remedy.node} ${remedy.type === "repartition" && need?.node}`,
-    );
-    const [first, ...others] = Array.from(latest.values(), ({ remedy, need }) => {
-      // The stream gets only the largest split, so a smaller one only adds consumers.
-      const { type, node: stream, size = 0 } = remedy;
-      const isLarger = (other: Remedy): boolean =>
-        other.type === type && other.node === stream && Number(other.size) > size;
-      return need && need.node !== stream && [...latest.values()].some((each) => isLarger(each.remedy))
-        ? { ...remedy, title: `Add instances to ${nodeName(design, need.node)}` }
-        : remedy;
-    });
-    if (first === undefined) return;
-    yield {
-      ...fixOf(design, { ...first, apply: () => fit.design }),
-      type: first.type,
-      others: unique(others.map(({ title }) => title)).filter((title) => title !== first.title),
-      tradeOff: joinNonEmpty([first.tradeOff, ...first.assumptions], " "),
-    };
-  }
   for (const tried = new Set<RemedyType>(); ; ) {
     let chosen: RemedyType | undefined;
     const fit = fitWith(({ type }) => {
@@ -83,16 +71,46 @@ export function* reliefsFor(
     });
     if (chosen === undefined) break;
     tried.add(chosen);
-    if (ownRemedies(fit).length > 0) yield* reliefOf(fit);
+    if (ownRemedies(fit).length > 0) yield reliefOf(design, fit, node);
   }
   if (isSolved()) return;
   const combined = fitWith(() => true);
-  if (new Set(ownRemedies(combined).map(({ type }) => type)).size > 1) yield* reliefOf(combined);
+  if (new Set(ownRemedies(combined).map(({ type }) => type)).size > 1) yield reliefOf(design, combined, node);
+}
+
+function reliefOf(design: Design, fit: Fit, node: string): Relief {
+  const changes = finalChanges(design, fit, node);
+  const main = required(changes[0], "remedy");
+  const byComponent = [...groupBy(changes, (change) => change.node).values()];
+  const [own = [], ...rest] = byComponent;
+  const others = rest.flat();
+  const clausesOf = (some: readonly RemedyText[]): string[] => some.map(({ title }) => inSentence(title));
+  const names = unique(others.map((change) => nodeName(design, change.node)));
+  const isSummarized = others.length > 1;
+  const ending = isSummarized ? [`scale ${formatNameList(names, 3)}`] : clausesOf(others);
+  const title = joinWithAnd([main.title, ...clausesOf(own.slice(1)), ...ending]);
+  return {
+    ...fixOf(design, { title, apply: () => fit.design }),
+    type: main.type,
+    note: isSummarized ? `Includes: ${clausesOf(others).join("; ")}.` : "",
+    tradeOff: joinNonEmpty([main.tradeOff, ...main.assumptions], " "),
+  };
+}
+
+/** Lists each difference from today's design once, starting with those for `node`. */
+function finalChanges(design: Design, { applied }: Fit, node: string): readonly RemedyText[] {
+  const remedies = applied.map(({ remedy }) => remedy);
+  const ownFirst = unique([...applied.filter(({ need }) => need?.node === node), ...applied]);
+  // A component that the fix adds has its size from the start.
+  const listed = ownFirst.filter(({ remedy }) => design.nodes.has(remedy.node) && !adjustsSplit(remedy, remedies));
+  const groups = [...groupBy(listed, changeKey).values()];
+  const changes = groups.map((group) => finalChange(group.map(({ remedy }) => remedy)));
+  return [...keyBy(changes, ({ title }) => title).values()];
 }
 
 function relaxedTargets(trial: Trial, node: string): Map<string, number> {
   const targets = new Map<string, number>();
-  for (const [key, usage] of trial.minimumUsages()) {
+  for (const [key, usage] of trial.usages()) {
     // Connection usage is a worst case, which has its own risk and fix.
     if (usage.resource === "connections") targets.set(key, Number.POSITIVE_INFINITY);
     else if (usage.node !== node) targets.set(key, nearSaturation);

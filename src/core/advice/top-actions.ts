@@ -1,9 +1,13 @@
 import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
 import { type RefinedMetrics, refinedReport, refineMetrics } from "#src/core/analysis/refined-report.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
+import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
@@ -11,6 +15,7 @@ import { hasOnlyLoads } from "#src/core/metrics/text/describe-unsolved.ts";
 import { missedSlos, sloUsage } from "#src/core/metrics/text/format-verdict.ts";
 import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { isMarginalRate } from "#src/core/risks/evaluation/user-impact.ts";
@@ -21,7 +26,8 @@ import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
-import { helpsEveryRisk, rulesToRecheck } from "./assess-fix.ts";
+import { addedCost } from "./added-cost.ts";
+import { helpsEveryRisk, okShareOf, rulesToRecheck } from "./assess-fix.ts";
 import { describeBenefit } from "./describe-benefit.ts";
 import {
   adviceForListedRisks,
@@ -124,9 +130,32 @@ export function actionBudget({ design, report }: SolvedState): VariantBudget {
   return new VariantBudget(hasOnlyLoads(report) ? 0 : Math.max(1, maxAnalyzedNodes / design.nodes.size));
 }
 
+interface Correction {
+  readonly action: TopAction;
+  readonly design: Design;
+  readonly after: AnalysisReport;
+}
+
 /** Returns changes that each bring a failing design closer to passing, best first. */
-export function alternativeCorrections(state: SolvedState, shown: AnalysisReport, count: number): readonly TopAction[] {
-  return bestCorrections(state, shown, actionBudget(state), count).map((step) => actionOf(state, shown, step));
+export function alternativeCorrections(
+  state: SolvedState,
+  shown: AnalysisReport,
+  count: number,
+): readonly Correction[] {
+  return bestCorrections(state, shown, actionBudget(state), count).map((step) => ({
+    action: actionOf(state, shown, step),
+    design: step.variant.design,
+    after: step.refined().metrics(),
+  }));
+}
+
+/** The editor updates its guesses after every edit, so a fix's result must include those. Null if an edit is invalid. */
+export function variantAfter(state: SolvedState, edits: readonly DesignEdit[]): Variant | null {
+  const kinds = createKindDirectory(state.catalog);
+  const edited = applyEach(state.design, edits, (design, edit) => applyEdit(design, { edit, kinds }));
+  return edited.ok
+    ? evaluateVariant(state, { design: finishEdit(state.design, edited.value) }, state.report.load)
+    : null;
 }
 
 function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant, refined }: Step): TopAction {
@@ -135,18 +164,10 @@ function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant
   return {
     title: proposal.title,
     benefit: joinNonEmpty([describeBenefit(variant.design, proposal.risks, change), warnings], ". "),
-    monthlyCost: addedCost(proposal, change),
+    monthlyCost: addedCost(proposal.edits, shown.cost, change.after.cost),
     riskKeys: proposal.risks.map(findingKey),
     edits: proposal.edits,
   };
-}
-
-export function addedCost({ edits }: Pick<Proposal, "edits">, { before, after }: ReportChange): number | null {
-  const [from, to] = [before.cost.monthlyTotal, after.cost.monthlyTotal];
-  const addsUnpriced = edits.some(({ newNodes = [] }) =>
-    newNodes.some(({ id }) => !itemById(after.nodes, id)?.monthlyCost),
-  );
-  return from === null || to === null || addsUnpriced ? null : to - from;
 }
 
 /** Returns a note for a design that's too large for a complete search, or else an empty string. */
@@ -167,7 +188,7 @@ interface Step {
 /** Returns null if the budget is exhausted, or if the changed design is invalid or exceeds a limit. */
 function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudget): Step | null {
   const { catalog, report: before } = base;
-  const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits, isOneOff: true }, before.load) : null;
+  const variant = budget.take() ? variantAfter(base, proposal.edits) : null;
   // A passing design usually takes the first proposal, so finding max throughput now saves a second report.
   if (passesAsRead(before.verdict)) while (variant?.analysis.advanceLoadSearch() === false);
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
@@ -212,7 +233,7 @@ function missesMainCause({ before, after }: ReportChange): boolean {
   return missed.every((slo) => {
     if (slo.type !== "availability") return false;
     const [old, next] = [before, after].map(({ journeys }) => itemById(journeys, slo.journey));
-    if (!old || !next || next.answeredRatio - old.answeredRatio >= minErrorRate) return false;
+    if (!old || !next || okShareOf(next) - okShareOf(old) >= minErrorRate) return false;
     const saved = old.downtimeMinutesPerYear - next.downtimeMinutesPerYear;
     return saved < minFractionOfCause * (downtimeCauses(next)[0]?.minutesPerYear ?? 0);
   });
@@ -246,10 +267,7 @@ const minProgress = 0.1;
 function shortfallOf({ verdict, nodes }: AnalysisReport): readonly number[] {
   const sumOfLogs = (ratios: readonly number[]): number =>
     ratios.reduce((sum, ratio) => sum + 0.01 + Math.log(clamp(ratio, 1, unboundedRatio)), 0);
-  const overloads = nodes.flatMap(({ saturated, waitsFor, unclippedUtilization, offeredUtilization, limitBasis }) => {
-    const demand = Math.max(unclippedUtilization, limitBasis === "quota" ? offeredUtilization : 0);
-    return waitsFor === null && (saturated || demand >= 1) ? [demand] : [];
-  });
+  const overloads = nodes.filter(isOverloaded).map(({ demandUtilization }) => demandUtilization);
   return [
     Number(verdict.unboundedLoopEdge !== undefined),
     verdict.overloaded ? sumOfLogs([1, ...overloads]) : 0,

@@ -24,7 +24,7 @@ import {
 } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
 import { isMetered } from "./machine-size.ts";
-import type { Need, Remedy } from "./remedy.ts";
+import { type Need, type Remedy, splitTitle } from "./remedy.ts";
 import type { RemedyContext } from "./remedy-context.ts";
 import { explainFixedInstances, maximumOf } from "./scalable-nodes.ts";
 
@@ -135,7 +135,8 @@ function withPartitions(
   const own = serving?.autoscaling ? { maxInstances: count } : isAutoSized(node, kind) ? {} : { instances: count };
   return {
     ...split,
-    title: `${split.title}, for more instances of ${context.nameOf(consumer)}`,
+    title: splitTitle(split, [context.nameOf(consumer)]),
+    consumer: { id: node.id, name: context.nameOf(consumer), split },
     remaining: Math.max(split.remaining, Math.min(shares.length, instances) / count),
     slack: Math.max(1, (shares.length * skewAt(instances)) / instances),
     apply: (design) => split.apply(updateNode(design, node.id, own)),

@@ -17,7 +17,7 @@ export function capacityNeed({ serving }: ResolvedNode, { id, instances }: NodeR
 }
 
 /** Turns a remedy into an edit that the user can apply with one click. */
-export function fixOf(design: Design, remedy: Remedy): Fix {
+export function fixOf(design: Design, remedy: Pick<Remedy, "title" | "apply">): Fix {
   const { nodes, edges, journeys } = remedy.apply(design);
   const newEdges = [...edges.values()].filter(({ id }) => !design.edges.has(id));
   const redirected = [...edges.values()].filter(

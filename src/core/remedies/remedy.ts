@@ -1,4 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
+import { maxBy, unique } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Usage } from "./usages.ts";
 
 /** The action of each type of remedy, from the most disruptive to the least. Component names complete it. */
@@ -43,6 +46,8 @@ export interface Remedy extends RemedyText {
   readonly slack?: number;
   /** The count that it sets, if several components share the resource and the largest count wins. */
   readonly size?: number;
+  /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
+  readonly consumer?: { readonly id: string; readonly name: string; readonly split: Remedy };
   /** Set if the remedy adds a cache or a CDN. */
   readonly hitRatio?: number;
   apply(design: Design): Design;
@@ -81,3 +86,28 @@ export const isGradual = (remedy: RemedyText): boolean =>
 /** Whether a team would keep a change after the load falls again. */
 export const isPermanent = ({ type }: RemedyText): boolean =>
   ["queue", "shards", "batching", "cache", "cdn"].includes(type);
+
+/** Remedies with the same key size the same thing, so together they're one change. */
+export function changeKey({ remedy, need }: { readonly remedy: Remedy; readonly need: Need | null }): string {
+  const isPerResource = ["units", "quota", "limit"].includes(remedy.type);
+  return isPerResource ? `${need?.resource} ${need?.id}` : `${remedy.type} ${remedy.node}`;
+}
+
+/** Describes remedies with one `changeKey` by the size that results: the largest of a shared resource, or else the last. */
+export function finalChange(remedies: readonly Remedy[]): RemedyText {
+  const final = required(
+    maxBy(remedies.toReversed(), ({ size = 0 }) => size),
+    "remedy",
+  );
+  const consumers = unique(remedies.flatMap(({ consumer }) => consumer?.name ?? []));
+  return final.consumer ? { ...final, title: splitTitle(final.consumer.split, consumers) } : final;
+}
+
+export function splitTitle(split: RemedyText, consumers: readonly string[]): string {
+  return `${split.title}, for more instances of ${joinWithAnd(consumers)}`;
+}
+
+/** Whether a remedy only corrects the instance count of a consumer that one of these splits already scales. */
+export function adjustsSplit({ type, node }: RemedyText, remedies: readonly Remedy[]): boolean {
+  return type === "instances" && remedies.some(({ consumer }) => consumer?.id === node);
+}

@@ -30,7 +30,7 @@ const loadsOf = (design: Design) => new Map(loadsAt(analyze(design), lightLoad).
 function storeRates(design: Design): ReadonlyMap<string, number> {
   const stores = analyze(design).compiled.resolved.nodes.filter(({ kind }) => ["store", "replica"].includes(kind.role));
   const loads = loadsOf(design);
-  return new Map(stores.map(({ node: { id } }) => [id, loads.get(id)?.arrivalsPerSecond ?? 0]));
+  return new Map(stores.map(({ node: { id } }) => [id, loads.get(id)?.demandPerSecond ?? 0]));
 }
 
 function expectSameRates(actual: ReadonlyMap<string, number>, expected: ReadonlyMap<string, number>, label: string) {
@@ -63,15 +63,15 @@ function checkMove(design: Design, move: Move): void {
     peers.flatMap((peer) => [peer, ...replicasOf(compiled.resolved, peer)]).map((each) => each.node.id),
   );
   const [before, after] = [loadsOf(design), loadsOf(changed)];
-  const ratio = (key: "demandUtilization" | "arrivalsPerSecond") => {
+  const ratio = (key: "demandUtilization" | "demandPerSecond") => {
     const ids = move.type === "cache" ? [...own] : [move.node];
     const total = (loads: typeof before) => ids.reduce((sum, id) => sum + (loads.get(id)?.[key] ?? 0), 0);
     return total(after) / total(before);
   };
   // A cache's replicas change its hit ratio, so redundancy can affect other components.
   if (move.type === "redundancy") return;
-  if (move.type === "pooler") expect.soft(ratio("arrivalsPerSecond"), label).toBeCloseTo(1, 2);
-  else expect.soft(ratio(move.type === "cdn" ? "arrivalsPerSecond" : "demandUtilization"), label).toBeLessThan(1);
+  if (move.type === "pooler") expect.soft(ratio("demandPerSecond"), label).toBeCloseTo(1, 2);
+  else expect.soft(ratio(move.type === "cdn" ? "demandPerSecond" : "demandUtilization"), label).toBeLessThan(1);
   if (move.type === "cdn") return;
   const others = [...storeRates(design)].filter(([id]) => !own.has(ownerId(id)));
   expectSameRates(storeRates(changed), new Map(others), label);

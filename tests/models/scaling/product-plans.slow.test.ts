@@ -47,6 +47,12 @@ test("a recommended quota excludes the retries of rejected calls", () => {
   expect(risks.find(({ rule }) => rule === "external.rate-limited")?.prevention).toMatch(/quota to 100\sreq/);
 });
 
+test("a later split adds no consumers for today's peak", () => {
+  const { steps } = planOf("users writes 1k/s -> api ~> log (kafka, 6 partitions) -> loader x6 300/s each", 5);
+  const sizes = steps[0]?.sizes.find(({ node, type }) => node === "loader" && type === "instances");
+  expect(sizes).toMatchObject({ before: 6, from: 6 });
+});
+
 test("a stream is split once, for its largest consumer", () => {
   const { steps } = planOf(
     "users writes 5k/s -> api ~> log (kafka, 12 partitions) -> large 40 ms; log -> small 15 ms",
@@ -55,7 +61,7 @@ test("a stream is split once, for its largest consumer", () => {
   const splits = steps.flatMap(({ change }) => change.moves).filter(({ type }) => type === "repartition");
   const sizes = steps.flatMap(({ sizes }) => sizes).filter(({ type }) => type === "partitions");
   expect(splits.map(({ title }) => title)).toEqual([
-    `Split Log into ${sizes.at(-1)?.to.toLocaleString("en-US")} partitions, for more instances of Large`,
+    `Split Log into ${sizes.at(-1)?.to.toLocaleString("en-US")} partitions, for more instances of Large and Small`,
   ]);
 });
 

@@ -28,8 +28,8 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
-import { describeCost, findFixes, findTightTimeout, type TightTimeout } from "./swap-fixes.ts";
-import { mainChange, ownCostOf, type SolvedSwap, swapMarks, swapRows } from "./swap-rows.ts";
+import { findFixes, findTightTimeout, type TightTimeout } from "./swap-fixes.ts";
+import { costPairOf, mainChange, ownCostOf, type SolvedSwap, swapMarks, swapRows } from "./swap-rows.ts";
 
 type SwapQuestion = Extract<WhatIfQuestion, { type: "swap" }>;
 
@@ -181,7 +181,11 @@ function describeSwap(
   const change = mainChange(swap);
   const speed = change?.text ?? "performs about the same";
   const effect = before.verdict.overloaded && !after.verdict.overloaded ? "ends the overload" : speed;
-  const clauses = [isPriced && describeCost(before, after), (change || !timeout || !isPriced) && effect];
+  const { difference } = costPairOf(swap);
+  const clauses = [
+    isPriced && `costs ${difference?.replace(" ", "/month ") ?? "the same"}`,
+    (change || !timeout || !isPriced) && effect,
+  ];
   const result = `${to} ${joinNonEmpty(clauses, " and ")}`;
   const drawback =
     (failure !== null && `the design still fails: ${failure}`) ||

@@ -5,9 +5,9 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
-import { isPermanent, type Need } from "#src/core/remedies/remedy.ts";
+import { changeKey, isPermanent, type Need, type Remedy } from "#src/core/remedies/remedy.ts";
 import { firstRemedy } from "#src/core/remedies/remedy-catalog.ts";
 import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { capacityNeed, fixOf } from "#src/core/remedies/remedy-fix.ts";
@@ -15,7 +15,7 @@ import { createTrial } from "#src/core/remedies/usages.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { descending, unique } from "#src/core/util/collections.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -29,6 +29,8 @@ export interface CandidateFix extends Fix {
   readonly isPermanent?: boolean;
   /** True if it only starts instances earlier, so it replaces no other fix. */
   readonly isAhead?: boolean;
+  /** The remedies that it stands for, and their `changeKey`. */
+  readonly change?: { readonly key: string; readonly remedies: readonly Remedy[] };
 }
 
 /** Queues grow long before saturation, so a component above this utilization has no usable headroom. */
@@ -40,8 +42,8 @@ export function capacityFixes(result: TimedResult, overloads: readonly NodeLoad[
   if (overloads.length === 0) return [];
   // An effect changes settings, so the remedies get the normal settings with the demand during the effect.
   const context = new RemedyContext(result.normal);
-  const usages = [...createTrial(result.settled).minimumUsages().values()];
-  const fixes = overloads.flatMap(({ id }) => {
+  const usages = [...createTrial(result.settled).usages().values()];
+  return overloads.flatMap(({ id }) => {
     const node = context.compiled.resolved.nodeById.get(id);
     if (node === undefined) return [];
     const isLimit = ({ resource }: (typeof usages)[number]): boolean =>
@@ -60,22 +62,16 @@ export function capacityFixes(result: TimedResult, overloads: readonly NodeLoad[
             node: ownerId(id),
             caveat: remedy.tradeOff,
             isPermanent: isPermanent(remedy),
+            change: { key: changeKey({ remedy, need }), remedies: [remedy] },
           };
     });
   });
-  return unique(fixes.map(({ title }) => title)).map((title) =>
-    required(
-      fixes.findLast((fix) => fix.title === title),
-      title,
-    ),
-  );
 }
 
-/** Returns a component's demand, which excludes retries and includes what its callers hold back. */
+/** Returns what a component needs for its demand, including spares for the instances that the effect takes out. */
 function demandOn(context: RemedyContext, { settled }: TimedResult, id: string): Need {
   const [node, row] = [context.node(id), required(itemById(settled.report().nodes, id), id)];
-  const isClipped = saturates(row.unclippedUtilization) && Number.isFinite(row.unclippedUtilization);
-  const utilization = isClipped ? row.unclippedUtilization : row.demandUtilization;
+  const utilization = row.demandUtilization;
   const [fleet, instances] = [context.fleetOf(node), instancesOf(node)];
   const { instancesLeft, zoneLosses } = settled.compiled.state;
   const survivors = Math.max(1, Math.round(instances * (instancesLeft.get(id) ?? 1)));

@@ -1,13 +1,14 @@
 import { catalog } from "#library/catalog.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
 import { describeScalingPlan, describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
 import type { PlanMetrics, ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
+import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { AnswerMark, AnswerRow, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { formatCount, formatMultiple, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
-import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 
 /** Words a finished scaling plan as an answer. Its steps build on each other, so they're a list instead of fixes. */
@@ -45,7 +46,7 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
 const rounded = (value: number): number => roundToDigits(value, estimateDigits);
 
 function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"]>): readonly AnswerRow[] {
-  const overloadsOf = ({ utilizations }: PlanMetrics): number => [...utilizations.values()].filter(saturates).length;
+  const overloadsOf = ({ nodes }: PlanMetrics): number => nodes.filter(isOverloaded).length;
   const row = (label: string, format: (metrics: PlanMetrics) => string, showsOverload = false): AnswerRow => ({
     label,
     now: { text: format(today) },
@@ -63,8 +64,9 @@ function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"
 /** Marks each component that needs more than instances with the load of its first change. */
 function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
   const moves = steps.flatMap(({ change }) => change.moves);
-  return [...(metrics?.unchanged.utilizations ?? [])].map(([node, utilization]): AnswerMark => {
-    const mark = { node, utilization: finiteOrNull(utilization) };
+  return (metrics?.unchanged.nodes ?? []).map((row): AnswerMark => {
+    const { id: node, demandUtilization: utilization } = row;
+    const mark = { node, utilization };
     if (stop !== null && "node" in stop.bottleneck && stop.bottleneck.node === node)
       return { ...mark, role: "cause", label: `Limit at ${formatMultiple(stop.load)}` };
     const load = moves.find((move) => move.node === node)?.neededAtLoad;
@@ -72,12 +74,17 @@ function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
       return { ...mark, role: "cause", label: load > 1 ? `Act before ${formatMultiple(load)}` : "Change now" };
     const drawn = steps.at(-1)?.design.nodes.get(node);
     const kind = catalog.get(drawn?.kind ?? "");
-    if (!saturates(utilization))
+    if (!isOverloaded(row) && !isThrottled(row))
       return { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
     if (kind?.role === "external") return { ...mark, role: "affected", label: "Confirm limit" };
     const isResized = steps.some(({ sizes }) => sizes.some((size) => size.node === node));
     return (drawn && kind && isAutoSized(drawn, kind)) || (!isResized && stop === null)
-      ? { node, utilization: metrics?.planned.utilizations.get(node) ?? null, role: null, label: "Auto-sized" }
+      ? {
+          node,
+          utilization: itemById(metrics?.planned.nodes ?? [], node)?.demandUtilization ?? null,
+          role: null,
+          label: "Auto-sized",
+        }
       : { ...mark, role: "affected", label: "Scale out" };
   });
 }

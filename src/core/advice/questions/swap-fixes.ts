@@ -1,17 +1,19 @@
 import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
 import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit, toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
-import { assessFix, rulesToRecheck } from "../assess-fix.ts";
+import { addedCost } from "../added-cost.ts";
+import { assessFix, okShareOf, rulesToRecheck } from "../assess-fix.ts";
+import { formatActionCost } from "../lead-fix.ts";
 
 const maxFixesTried = 3;
 
@@ -26,7 +28,7 @@ export interface TightTimeout {
 export function findTightTimeout(before: AnalysisReport, swapped: SolvedState, target: string): TightTimeout | null {
   const { design, report } = swapped;
   const addedErrors = ({ journeys }: AnalysisReport, id: string): number =>
-    (itemById(journeys, id)?.errorRate ?? 1) - (itemById(before.journeys, id)?.errorRate ?? 1);
+    okShareOf(itemById(before.journeys, id)) - okShareOf(itemById(journeys, id));
   const id = maxBy(report.journeys, (journey) => addedErrors(report, journey.id))?.id ?? "";
   const p99Ms = itemById(report.nodes, target)?.residenceMs.p99 ?? null;
   if (p99Ms === null || addedErrors(report, id) <= toleratedErrorRate) return null;
@@ -39,9 +41,10 @@ export function findTightTimeout(before: AnalysisReport, swapped: SolvedState, t
   const variant = calls.length === 0 ? null : evaluateVariant(swapped, { edits: [edit] }, report.load);
   if (variant === null || addedErrors(variant.report(), id) > toleratedErrorRate) return null;
   if (findExceededLimit(design, { before: report, after: variant.report() }) !== null) return null;
-  const problem = `${formatPercent(addedErrors(report, id), { digits: estimateDigits })} of ${journeyName(design, id)} requests time out`;
+  const problem = `${formatShare(addedErrors(report, id))} of ${journeyName(design, id)} requests time out`;
   const title = `Raise the timeout for ${nodeName(design, target)} to ${formatDurationMs(timeoutMs)}`;
-  return { problem, variant, fix: { node: target, title, detail: `Otherwise, ${problem}.`, edit } };
+  const price = formatActionCost({ monthlyCost: addedCost([edit], report.cost, variant.report().cost) });
+  return { problem, variant, fix: { node: target, title, detail: `Otherwise, ${problem}. ${price}.`, edit } };
 }
 
 /** Verifies each fix on top of the earlier ones. No two set the same value, so their order doesn't matter. */
@@ -69,15 +72,10 @@ export function* findFixes(
     const assessment = assessFix(swapped.design, risk, { before, after });
     if (assessment.outcome === "rejected") continue;
     const benefit = assessment.outcome === "mitigates" ? assessment.explanation : `Resolves "${risk.title}."`;
-    const detail = `${benefit} It ${describeCost(before, after)}.`;
+    const price = formatActionCost({ monthlyCost: addedCost([fix.edit], before.cost, after.cost) });
+    const detail = `${benefit} ${price}.`;
     fixes.push({ node: nodes[0] ?? null, title: fix.title, detail, edit: fix.edit });
     [fixed, before] = [variant, after];
   }
   return { fixes, fixed };
-}
-
-export function describeCost(before: AnalysisReport, after: AnalysisReport): string {
-  const added = (after.cost.monthlyTotal ?? 0) - (before.cost.monthlyTotal ?? 0);
-  const amount = `${formatMoney(Math.abs(added), { digits: estimateDigits })}/month`;
-  return Math.abs(added) < 1 ? "costs the same" : added > 0 ? `costs ${amount} more` : `saves ${amount}`;
 }

@@ -1,5 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { excludedComponents } from "#src/core/metrics/cost-text.ts";
 import {
   formatMaxThroughput,
@@ -101,7 +102,7 @@ export function swapRows(swap: SolvedSwap): readonly AnswerRow[] {
       .map((id) =>
         row("Availability", journeyName(before.design, id), ({ report }) => {
           const journey = itemById(report.journeys, id);
-          return journey ? [formatJourneyAvailability(report.verdict, journey), -journey.answeredRatio] : [NO_VALUE, 0];
+          return journey ? [formatJourneyAvailability(report.verdict, journey), -journey.availability] : [NO_VALUE, 0];
         }),
       )
       .filter(({ whatIf }, index) => index === 0 || whatIf.change !== undefined),
@@ -129,7 +130,7 @@ export function swapRows(swap: SolvedSwap): readonly AnswerRow[] {
 export function mainChange(swap: SolvedSwap): { readonly text: string; readonly isWorse: boolean } | null {
   const id = mostAffectedJourney(swap) ?? "";
   const stalled = swap.before.report.journeys.find(
-    (old) => !old.saturated && itemById(swap.after.report.journeys, old.id)?.saturated,
+    (old) => !isBacklogged(old.outcome) && isBacklogged(itemById(swap.after.report.journeys, old.id)?.outcome ?? null),
   );
   if (stalled) return { text: `overloads ${journeyName(swap.before.design, stalled.id)}`, isWorse: true };
   const metrics = [
@@ -161,6 +162,9 @@ export function swapMarks({ changed, before, after }: SolvedSwap, to: string): r
   });
 }
 
-function costPairOf({ before, after }: Record<"before" | "after", { readonly report: AnalysisReport }>): CostPair {
+export function costPairOf({
+  before,
+  after,
+}: Record<"before" | "after", { readonly report: AnalysisReport }>): CostPair {
   return formatCostPair(before.report.cost.monthlyTotal, after.report.cost.monthlyTotal, before.report.cost.digits);
 }

@@ -1,24 +1,29 @@
 import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
-import type { DesignEdit } from "#src/core/design/design-edit.ts";
-import type { ScenarioEffect, Settings } from "#src/core/design/document.ts";
+import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { explainLimit } from "#src/core/remedies/explain-limit.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { descending, idsOf, isSubset, joinNonEmpty, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
+import { descending, joinNonEmpty, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import type { Variant } from "#src/core/what-if/variant.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { addedCost } from "../added-cost.ts";
+import { okShareOf } from "../assess-fix.ts";
+import { formatActionCost } from "../lead-fix.ts";
 import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixes.ts";
+import { combineFixes } from "./combine-fixes.ts";
 import { failureFixes } from "./failure-fixes.ts";
 import { manuallyPromoted, overloadedBy } from "./timed-marks.ts";
 import type { FixedResult } from "./timed-rows.ts";
@@ -37,7 +42,7 @@ interface Trial extends TimedResult {
 type PricedFix = AnswerFix & { readonly monthly: number; readonly isPermanent: boolean | undefined };
 type Search<Value> = Generator<Progress, Value, undefined>;
 
-/** Each round uncovers the components that were blocked by an overload, or shielded by a rate limit. */
+/** Another round is needed only if a remedy falls short, or if a raised rate limit lets more demand through. */
 const maxSizingRounds = 5;
 const maxBusyComponents = 2;
 const maxRecheckedFixes = 4;
@@ -54,7 +59,7 @@ export function* timedFixes(
   const isHarmed = (result: TimedResult): boolean => harmsOf(base, result).some((harm) => harm > 0);
   const tried = new Set<string>();
   function* attempt(from: Trial, added: readonly CandidateFix[]): Search<Trial | null> {
-    const fixes = combine(from.fixes, added);
+    const fixes = combineFixes(from.fixes, added);
     const key = JSON.stringify(fixes.map(({ edit }) => edit));
     if (added.length === 0 || tried.has(key)) return null;
     tried.add(key);
@@ -131,16 +136,18 @@ export function* timedFixes(
         ...(overloadedBy(original).length > 0 ? describeNextLimit(effects, original, sized) : []),
       ],
     };
-  const monthly = (best.normal.cost().monthlyTotal ?? 0) - (original.normal.cost().monthlyTotal ?? 0);
-  const priced = withCosts(original, best, isSpike);
+  const monthly = (best.today.cost().monthlyTotal ?? 0) - (original.today.cost().monthlyTotal ?? 0);
+  const priced = best.fixes.map((fix) => withPrice(base, original, fix, isSpike));
   const lasting = isSpike ? sumBy(priced, (each) => (each.isPermanent ? each.monthly : 0)) : monthly;
   const price = [
-    monthly - lasting >= 1 && money(((monthly - lasting) * best.impact.durationMs) / monthMs),
-    lasting >= 1 && `${money(lasting)}/month`,
+    monthly - lasting >= 1 && formatCostDuring(monthly - lasting, best),
+    lasting >= 1 && `${formatCostDelta(lasting)}/month`,
   ].filter(Boolean);
   const total =
     monthly - lasting >= 1
-      ? [`The table prices temporary fixes for the spike only. Keeping all fixes costs ${money(monthly)}/month.`]
+      ? [
+          `The table prices temporary fixes for the spike only. Keeping all fixes costs ${formatCostDelta(monthly)}/month.`,
+        ]
       : [];
   return {
     fixes: priced.map(({ node, title, detail, edit }) => ({ node, title, detail, edit })),
@@ -199,13 +206,14 @@ function harmsOf({ report }: SolvedState, result: TimedResult): readonly number[
 
 /** Whether the most important measure that changes gets better, at no cost to normal traffic. */
 function improves(state: SolvedState, before: TimedResult, after: TimedResult): boolean {
-  const successesOf = ({ normal }: TimedResult): readonly number[] =>
-    normal.solution().journeys.map(({ successFraction }) => successFraction);
-  const [earlierSuccesses, earlier] = [successesOf(before), harmsOf(state, before)];
-  if (successesOf(after).some((fraction, index) => fraction < (earlierSuccesses[index] ?? 0) - minErrorRate))
-    return false;
+  const losesRequests = ({ id, ...journey }: JourneyReport): boolean =>
+    okShareOf(journey) < okShareOf(itemById(before.today.report().journeys, id)) - minErrorRate;
+  const earlier = harmsOf(state, before);
   const ratios = harmsOf(state, after).map((harm, index) => harm / (earlier[index] ?? 0));
-  return (ratios.find((ratio) => Math.abs(ratio - 1) > minChange) ?? 1) < 1;
+  return (
+    (ratios.find((ratio) => Math.abs(ratio - 1) > minChange) ?? 1) < 1 &&
+    !after.today.report().journeys.some(losesRequests)
+  );
 }
 
 /** Compares what users notice, relative to the impact without fixes. */
@@ -216,63 +224,23 @@ function isNearlyAsGood(state: SolvedState, original: TimedResult, trial: TimedR
     .every((harm, index) => harm <= (least[index] ?? 0) + minChange * (most[index] ?? 0));
 }
 
-function settingKeys({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit): readonly string[] {
-  const changes = [...Object.entries(nodeSettings ?? {}), ...Object.entries(edgeSettings ?? {})];
-  return [
-    ...changes.flatMap(([id, settings]) => Object.keys(settings).map((key) => `${id} ${key}`)),
-    ...idsOf(newNodes),
-  ];
-}
-
-/** Drops the fixes that a new one replaces. Those that share a setting get the same value, so their order doesn't matter. */
-function combine(earlier: readonly CandidateFix[], added: readonly CandidateFix[]): readonly CandidateFix[] {
-  const replaces = (next: CandidateFix, { edit }: CandidateFix): boolean =>
-    next.isAhead !== true && isSubset(settingKeys(edit), settingKeys(next.edit));
-  const fixes = added.reduce((kept, next) => [...kept.filter((fix) => !replaces(next, fix)), next], earlier);
-  const agreed = (id: string, settings: Settings): Settings =>
-    Object.fromEntries(
-      Object.entries(settings).map(([key, own]) => {
-        const values = fixes.flatMap(({ edit }) => edit.nodeSettings?.[id]?.[key] ?? []);
-        return [key, typeof own === "number" ? maxOf(values, Number) : (values.at(-1) ?? own)];
-      }),
-    );
-  return fixes.map((fix) => {
-    const nodes = Object.entries(fix.edit.nodeSettings ?? {}).map(([id, settings]) => [id, agreed(id, settings)]);
-    return nodes.length === 0 ? fix : { ...fix, edit: { ...fix.edit, nodeSettings: Object.fromEntries(nodes) } };
-  });
-}
-
-const money = (amount: number): string => formatMoney(Math.max(1, Math.round(100 * amount)) / 100, { digits: 2 });
 const monthMs = (hoursPerYear / 12) * hourMs;
 
-function formatCost(monthly: number, { impact: { durationMs } }: TimedResult, isTemporary: boolean): string {
-  const once = `${money((monthly * durationMs) / monthMs)} for ${formatDurationMs(durationMs)}, or `;
-  return `${isTemporary ? once : ""}${money(monthly)}/month.`;
+function formatCostDuring(monthly: number, { impact }: TimedResult): string {
+  return formatCostDelta(Math.max(0.01, (monthly * impact.durationMs) / monthMs));
 }
 
-/** A fix costs what its components add to the bill at normal traffic. The last fix of a component gets its cost. */
-function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boolean): readonly PricedFix[] {
-  const nodesOf = ({ edit }: CandidateFix): readonly string[] => [
-    ...Object.keys(edit.nodeSettings ?? {}),
-    ...idsOf(edit.newNodes ?? []),
-  ];
-  return fixes.map((fix) => {
-    const { node, title, edit, caveat, isPermanent } = fix;
-    const own = nodesOf(fix).filter((id) => fixes.findLast((other) => nodesOf(other).includes(id)) === fix);
-    const linesOf = (variant: Variant) =>
-      variant.cost().lines.filter(({ id, of }) => of === "node" && own.includes(ownerId(id)));
-    const costOf = (variant: Variant): number => sumBy(linesOf(variant), ({ monthlyCost }) => monthlyCost ?? 0);
-    const monthly = costOf(normal) - costOf(original.normal);
-    const isUnpriced = linesOf(normal).some(({ monthlyCost }) => monthlyCost === null);
-    const noCost =
-      own.length < nodesOf(fix).length
-        ? "Its cost is included in a later fix."
-        : isUnpriced
-          ? "Its price isn't set."
-          : "No added cost at normal traffic.";
-    const detail = [monthly >= 1 && formatCost(monthly, original, isSpike && !isPermanent), caveat];
-    return { node, title, detail: joinNonEmpty(detail, " ") || noCost, edit, monthly, isPermanent };
-  });
+/** Each fix has its own button, so its price is what it alone adds to today's bill. */
+function withPrice(base: SolvedState, original: TimedResult, fix: CandidateFix, isSpike: boolean): PricedFix {
+  const { node, title, edit, caveat, isPermanent } = fix;
+  const fixed = evaluateVariant(base, { edits: [edit], isOneOff: true }, base.report.load);
+  const monthlyCost = fixed && addedCost([edit], base.report.cost, fixed.cost());
+  const monthly = monthlyCost ?? 0;
+  const price =
+    isSpike && !isPermanent && monthly >= 1
+      ? `${formatCostDuring(monthly, original)} for ${formatDurationMs(original.impact.durationMs)}, or ${formatCostDelta(monthly)}/month`
+      : formatActionCost({ monthlyCost });
+  return { node, title, detail: joinNonEmpty([`${price}.`, caveat], " "), edit, monthly, isPermanent };
 }
 
 function explainNoFix(result: TimedResult, effects: readonly ScenarioEffect[]): string {
@@ -322,7 +290,7 @@ function describeNextLimit(
   if (overloaded)
     return limit(
       overloaded.id,
-      `${reaches(overloaded)} ${explainLimit(normal.compiled, overloaded.id, overloaded.exceedsRateLimit ? "rate-limit" : "capacity")}`,
+      `${reaches(overloaded)} ${explainLimit(normal.compiled, overloaded.id, overloaded.limitBasis ? "rate-limit" : "capacity")}`,
     );
   if (late)
     return limit(

@@ -1,6 +1,7 @@
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
@@ -35,7 +36,7 @@ function describeViolation(design: Design, node: string, violation: PlanViolatio
     case "headroom": {
       const subject = violation.node === node ? "it" : nodeName(design, violation.node);
       if (violation.utilization === null) return `${subject} would be saturated`;
-      if (violation.utilization >= 1) {
+      if (saturates(violation.utilization)) {
         return `${subject} would be overloaded at ${formatPercent(violation.utilization, { digits: 3 })} of its capacity`;
       }
       const [actual, target] = [formatPercent(violation.utilization, { digits: 2 }), formatPercent(1 - headroom)];
@@ -105,7 +106,7 @@ export function findNonLatencyMisses({ after: { verdict } }: InstancePlan): read
 export function describePlan(plan: InstancePlan): string {
   const loadLabel = plan.load === 1 ? "peak load" : `${formatMultiple(plan.load)} peak load`;
   const isUnchanged = plan.changes.length + plan.unitChanges.length === 0;
-  const isSaturated = plan.stuck.some(({ utilization }) => utilization === null || utilization >= 1);
+  const isSaturated = plan.stuck.some(({ utilization }) => utilization === null || saturates(utilization));
   if (isSaturated) {
     const prefix = isUnchanged ? "Adding instances doesn't help" : `${describeNetChange(plan)} isn't enough`;
     return `${prefix}: a component that can't scale out is saturated at ${loadLabel}`;

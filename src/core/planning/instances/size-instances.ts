@@ -135,7 +135,6 @@ export function createInstanceTrial(variant: Variant): Trial {
   const trial = createTrial(variant);
   return {
     ...trial,
-    minimumUsages: once(() => withPoolsAsCapacity(trial.minimumUsages())),
     usages: once(() => withPoolsAsCapacity(trial.usages())),
   };
 }
@@ -154,10 +153,10 @@ function withPoolsAsCapacity(usages: Usages): Usages {
 /** Sizes a design, and gives up each constraint that instances can't meet so that it doesn't hide the others. */
 function* sizeWithinReach(sizer: Sizer, { design, load }: Variant): Search<Fit> {
   const { relaxed, waived, target } = sizer;
-  let fit = yield* fitLoad(sizer, { design, applied: [] }, load, true);
+  let fit = yield* fitLoad(sizer, { design, applied: [] }, load);
   while (fit.stuck.length > 0) {
     for (const need of fit.stuck) relaxed.set(keyOf(need), Number.POSITIVE_INFINITY);
-    fit = yield* fitLoad(sizer, fit, load, true);
+    fit = yield* fitLoad(sizer, fit, load);
   }
   fit = yield* meetSlos(sizer, fit);
   for (const miss of missesOf(sizer, fit)) waived.add(sloKey(miss));

@@ -1,11 +1,13 @@
 import { hasRequests } from "#src/core/compile/results/journey-latencies.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isScheduledJourney } from "#src/core/design/queries.ts";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
-import { isGradual, isRoutine, type Need, type Remedy } from "#src/core/remedies/remedy.ts";
+import { changeKey, finalChange, isGradual, isRoutine, type Need, type Remedy } from "#src/core/remedies/remedy.ts";
 import { firstRemedy, ruledOutFor } from "#src/core/remedies/remedy-catalog.ts";
 import type { Trial } from "#src/core/remedies/usages.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { ascending, groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { estimateDigits, roundDown } from "#src/core/util/precision.ts";
@@ -33,8 +35,12 @@ export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fi
   const [fromLoad, toLoad] = [previous.trial.load, fit.trial.load];
   const upFront = fit.applied.map(({ remedy }) => remedy).filter((remedy) => !isGradual(remedy));
   function* startWith(remedies: readonly Remedy[]): Search<Fit & { startingDesign: Design }> {
-    const design = remedies.reduce((changed, remedy) => remedy.apply(changed), previous.design);
-    return { ...(yield* fitLoad(withinStep(sizer), { design, applied: [] }, fromLoad, false)), startingDesign: design };
+    // A stream is split once, but its consumers follow the load.
+    const design = remedies.reduce(
+      (changed, remedy) => (remedy.consumer?.split ?? remedy).apply(changed),
+      previous.design,
+    );
+    return { ...(yield* fitLoad(withinStep(sizer), { design, applied: [] }, fromLoad)), startingDesign: design };
   }
   const start = yield* startWith(upFront);
   // A component that the step adds has its size from the start.
@@ -76,7 +82,7 @@ export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fi
     toLoad,
     neededInDays: daysUntilLoad(sizer.given, fromLoad),
     bottleneck: lead?.need
-      ? bottleneckOf(lead.need, lead.dueAt * (lead.need.utilization / lead.need.target), fromLoad)
+      ? needAtLoad(lead.need, lead.dueAt * (lead.need.utilization / lead.need.target), fromLoad)
       : null,
     change: {
       type: changes.length === 0 ? "instances" : "architecture",
@@ -97,20 +103,14 @@ export function* buildStep(sizer: Sizer, { today, previous, steps }: History, fi
 
 /** Within a step, a second resize or split only changes the size of the earliest. Sorts the rest by when they're due. */
 function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
-  const groups = groupBy(applied, ({ remedy: { type, node }, need }) =>
-    type === "units" || type === "quota" ? `${need?.resource} ${need?.id}` : `${type} ${node}`,
-  );
   return (
-    [...groups.values()]
+    [...groupBy(applied, changeKey).values()]
       .map((group) => {
         const first = required(
           minBy(group, ({ dueAt }) => dueAt),
           "remedy",
         );
-        const { type, title } = required(
-          maxBy(group.toReversed(), ({ remedy }) => remedy.size ?? 0),
-          "remedy",
-        ).remedy;
+        const { type, title } = finalChange(group.map(({ remedy }) => remedy));
         return { ...first, remedy: { ...first.remedy, type, title } };
       })
       .sort(ascending(({ dueAt }) => dueAt))
@@ -120,7 +120,7 @@ function merged(applied: readonly AppliedRemedy[]): readonly AppliedRemedy[] {
 }
 
 /** Describes a need that was measured at one load as of another. If it's still within its target there, it reaches that. */
-export function bottleneckOf(
+export function needAtLoad(
   { node, resource, utilization, target }: Need,
   measuredAt: number,
   load: number,
@@ -165,13 +165,12 @@ function slowestOf({ solution, compiled: { model, resolved } }: Trial): Pick<Sca
 
 export function metricsOf(trial: Trial): PlanMetrics {
   const { load, compiled } = trial;
-  const usages = [...trial.usages().values()].filter(({ resource }) => resource !== "connections");
   const { monthlyTotal, isLowerBound, digits } = trial.cost();
   return {
     load,
     ratePerSecond: load * sumBy(compiled.model.journeys, ({ ratePerSecond }) => ratePerSecond),
-    utilizations: new Map(
-      usages.sort(ascending(({ utilization }) => utilization)).map(({ node, utilization }) => [node, utilization]),
+    nodes: withReplicaLoads(trial.loads()).filter(
+      ({ id, capacityPerSecond }) => capacityPerSecond !== null && !isDerivedId(id),
     ),
     monthlyCost: monthlyTotal,
     isCostLowerBound: isLowerBound,

@@ -2,9 +2,11 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
 import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
 import type { Resource } from "#src/core/remedies/usages.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatDays,
@@ -222,11 +224,11 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       const target = formatPercent(1 - headroom);
       if (resource !== "capacity") {
         const limit = `its ${resourceNames[resource]}`;
-        if (utilization === 1) return `${name} reaches ${limit}.`;
-        const used = Number.isFinite(utilization) ? formatUtilization(utilization) : "more than 100%";
-        return `${name} ${utilization > 1 ? "needs" : "reaches"} ${used} of ${limit}.`;
+        const isExceeded = componentState({ utilization, limitBasis: "quota" }) === "overloaded";
+        if (saturates(utilization) && !isExceeded) return `${name} reaches ${limit}.`;
+        return `${name} ${isExceeded ? "needs" : "reaches"} ${formatUtilization(utilization)} of ${limit}.`;
       }
-      if (utilization > 1.005) return `${name} is overloaded.`;
+      if (saturates(utilization)) return `${name} is overloaded.`;
       return formatPercent(utilization) === target
         ? `${name} reaches the ${target} utilization target.`
         : `${name} runs at ${formatUtilization(utilization)} utilization, above the ${target} target.`;

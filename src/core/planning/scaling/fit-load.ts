@@ -56,16 +56,12 @@ interface PressedNeed extends Need {
 /** A database can take one round for each type of remedy, and the components that those add take more. */
 const maxRounds = 20;
 
-/** A blocked resource's utilization is unbounded if a callee saturates, so it at most doubles in one round. */
-const maxBlockedGrowth = 2;
-
 export const keyOf = ({ resource, id }: Usage): string => resourceKey(resource, id);
 
-/** Returns each resource's need, worst first. Without `isSolved`, it ignores the time that callers spend blocked. */
-export function needsOf(sizer: Sizer, context: RemedyContext, trial: Trial, isSolved = false): PressedNeed[] {
-  const needs = [...(isSolved ? trial.usages() : trial.minimumUsages())].map(([key, usage]) => {
-    const bound = Math.max(1, maxBlockedGrowth * (trial.minimumUsages().get(key)?.utilization ?? 0));
-    const utilization = Math.min(usage.utilization, bound);
+/** Returns each resource's need, worst first. */
+export function needsOf(sizer: Sizer, context: RemedyContext, trial: Trial): PressedNeed[] {
+  const needs = [...trial.usages()].map(([key, usage]) => {
+    const { utilization } = usage;
     const node = context.node(usage.node);
     const [fleet, instances] = [context.fleetOf(node), instancesOf(node)];
     // Connection usage is already a worst case: it counts every connection that the pools can open.
@@ -79,7 +75,7 @@ export function needsOf(sizer: Sizer, context: RemedyContext, trial: Trial, isSo
       ? fleet.utilizationWithOneDown(counted, instances) * (isPooled ? 1.25 : 1 + 3 * rounding)
       : 0;
     const pressure = Math.max(utilization / target, survivors);
-    return { ...usage, utilization, target: isPooled ? utilization / pressure || target : target, pressure };
+    return { ...usage, target: isPooled ? utilization / pressure || target : target, pressure };
   });
   return needs.sort(descending(({ pressure }) => pressure));
 }
@@ -95,25 +91,20 @@ export function* withRemedies(sizer: Sizer, fit: Fit, added: readonly AppliedRem
 }
 
 /**
- * Applies the first remedy for each resource that's over its limit, until none is. Blocking calls and uneven load make
- * capacity nonlinear, so that can take several rounds.
- * @param mustSolve Whether to count the time that callers spend blocked, which takes a solution.
+ * Applies the first remedy for each resource that's over its limit, until none is. It takes another round if a remedy
+ * falls short or adds demand elsewhere.
  */
 export function* fitLoad(
   sizer: Sizer,
   start: Pick<Fit, "design" | "applied"> & Partial<Fit>,
   load: number,
-  mustSolve: boolean,
 ): Search<Fit> {
   if (start.trial?.load !== load) yield;
   const first = start.trial?.load === load ? start.trial : required(sizer.evaluate(start.design, load), "valid design");
   let fit: Fit = { ...start, trial: first, stuck: [] };
   for (let round = 0; ; round++) {
     const context = new RemedyContext(fit.trial, sizer.given);
-    const certain = needsOf(sizer, context, fit.trial).filter(isOverLimit);
-    // A solution is meaningful only after the overloads that need no solution are gone.
-    const needs =
-      certain.length === 0 && mustSolve ? needsOf(sizer, context, fit.trial, true).filter(isOverLimit) : certain;
+    const needs = needsOf(sizer, context, fit.trial).filter(isOverLimit);
     // Overshoot more in each round, because capacity that grows sublinearly would otherwise converge slowly.
     const added = chooseAll(sizer, context, needs, load, 1 + 0.005 * Math.max(0, round - 4) ** 2);
     const next = added.length > 0 && round < maxRounds ? yield* withRemedies(sizer, fit, added) : null;
@@ -175,7 +166,7 @@ export function* meetSlos(sizer: Sizer, start: Fit): Search<Fit> {
     const needs = usages.map((usage) => ({ ...usage, target: factor * usage.utilization, pressure: 1 / factor }));
     const added = chooseAll(sizer, context, needs, load, 1);
     const changed = added.length > 0 ? yield* withRemedies(sizer, fit, added) : null;
-    const next = changed && (yield* fitLoad(sizer, changed, load, true));
+    const next = changed && (yield* fitLoad(sizer, changed, load));
     const remaining = next?.stuck.length === 0 ? fixableIn(next) : misses;
     if (next !== null && sumBy(remaining, sloShortfall) < sumBy(misses, sloShortfall)) {
       if (remaining.length < misses.length) best = next;

@@ -3,6 +3,7 @@ import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { originOf } from "#src/core/compile/sizing-load.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { addRedundancy, repartition } from "#src/core/remedies/add-instances.ts";
 import { explainLimit } from "#src/core/remedies/explain-limit.ts";
 import { isRoutine } from "#src/core/remedies/remedy.ts";
@@ -13,7 +14,7 @@ import { runToEnd, unique } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { variantOrProblems } from "#src/core/what-if/variant.ts";
-import { bottleneckOf, buildStep, floorLoad, metricsOf, noticeStep } from "./build-step.ts";
+import { buildStep, floorLoad, metricsOf, needAtLoad, noticeStep } from "./build-step.ts";
 import {
   type Fit,
   fitLoad,
@@ -110,10 +111,10 @@ function* searchSteps(
   }
 
   let previous = { design: sizer.given, trial: today };
-  let start = yield* fitLoad(sizer, { design: previous.design, applied: [] }, 1, true);
-  const tolerable = start.stuck.filter(({ utilization }) => utilization < 1);
+  let start = yield* fitLoad(sizer, { design: previous.design, applied: [] }, 1);
+  const tolerable = start.stuck.filter(({ utilization }) => !saturates(utilization));
   for (const need of tolerable) sizer.relaxed.set(keyOf(need), Math.max(need.utilization, relaxedUtilization));
-  if (tolerable.length > 0) start = yield* fitLoad(sizer, start, 1, true);
+  if (tolerable.length > 0) start = yield* fitLoad(sizer, start, 1);
   if (start.stuck.length === 0) start = yield* settle(start, sizer.given, 1);
   let [ceiling, stop] = [load, null as ScalingStop | null];
   for (;;) {
@@ -126,7 +127,7 @@ function* searchSteps(
       ceiling = Math.max(from, reach);
       const reason = explainLimit(fit.trial.compiled, limit.node, limit.resource);
       const ruledOut = ruledOutFor(new RemedyContext(fit.trial), limit.node);
-      stop = { load: ceiling, bottleneck: bottleneckOf(limit, fit.trial.load, ceiling), reason, ruledOut };
+      stop = { load: ceiling, bottleneck: needAtLoad(limit, fit.trial.load, ceiling), reason, ruledOut };
       if (ceiling === from && !isFirst) return { end: previous.trial, stop };
       if (fit.trial.load > from) continue;
     } else fit = yield* settle(fit, previous.design, from);
@@ -145,9 +146,9 @@ function* extend(sizer: Sizer, start: Fit, ceiling: number): Search<Fit> {
   const isUnchanged = start.applied.every(({ remedy }) => isRoutine(remedy));
   let load = snap(from === 1 && isUnchanged && lasts >= stepGrowth.first ? lasts : from * stepGrowth.planned);
   for (let fit = start; ; ) {
-    fit = yield* fitLoad(sizer, fit, load, false);
+    fit = yield* fitLoad(sizer, fit, load);
     const next = fit.stuck.length > 0 ? load : snap(nextLimit(sizer, fit.trial, ceiling));
-    if (next <= load) return yield* fitLoad(sizer, fit, load, true);
+    if (next <= load) return fit;
     load = next;
   }
 }
@@ -181,7 +182,7 @@ function* withRepartitions(sizer: Sizer, before: Trial, fit: Fit, ceiling: numbe
     };
   });
   const next = added.length > 0 && fit.stuck.length === 0 ? yield* withRemedies(sizer, fit, added) : null;
-  return next === null ? fit : yield* fitLoad(sizer, next, load, true);
+  return next === null ? fit : yield* fitLoad(sizer, next, load);
 }
 
 /** Adds redundancy to the causes of downtime of each journey that misses its availability SLO. */
@@ -194,6 +195,6 @@ function* withRedundancy(sizer: Sizer, fit: Fit): Search<Fit> {
     return remedy === null ? [] : { remedy, context, need: null, dueAt: 1 };
   });
   const next = added.length > 0 ? yield* withRemedies(sizer, fit, added) : null;
-  const sized = next && (yield* fitLoad(sizer, next, fit.trial.load, true));
+  const sized = next && (yield* fitLoad(sizer, next, fit.trial.load));
   return sized?.stuck.length === 0 ? yield* withRedundancy(sizer, sized) : fit;
 }

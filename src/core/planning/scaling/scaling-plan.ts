@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { RemedyText, RuledOutRemedy } from "#src/core/remedies/remedy.ts";
 import type { Resource } from "#src/core/remedies/usages.ts";
+import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 
 export const defaultScalingLoad = 100;
@@ -35,8 +36,8 @@ export interface PlanNote {
 
 export interface PlanMetrics extends Omit<SizedStep, "design"> {
   readonly ratePerSecond: number;
-  /** The demand on each component's capacity or rate limit, by ID. */
-  readonly utilizations: ReadonlyMap<string, number>;
+  /** The components that have a capacity. */
+  readonly nodes: readonly NodeLoad[];
 }
 
 /** One architecture and the range of loads that it serves. Loads are multiples of today's peak. */

@@ -22,7 +22,7 @@ export function* sizeStep(
   if (drafts === undefined) return { load, design, monthlyCost: null, p99Ms: null };
   const sizer = withinStep(planSizer(originOf(design), catalog, headroom, load));
   function* size(start: Design): Search<Fit> {
-    return yield* meetSlos(sizer, yield* fitLoad(sizer, { design: start, applied: [] }, load, true));
+    return yield* meetSlos(sizer, yield* fitLoad(sizer, { design: start, applied: [] }, load));
   }
   const search = load < toLoad ? size(drafts.start) : undefined;
   let next = search?.next();
