@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { describeChanges } from "#src/core/comparison/compare-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { answerWithEdits } from "./answer-with-edits.ts";
 import { editDesign } from "./edit-design.ts";
+import { solveWithoutRisks } from "./solved-state.ts";
 
 test.each([
   ["api x16", 16, 16],
@@ -40,4 +42,15 @@ test("names the saved questions that a removal affects as the user saved them", 
     },
     { changeType: "changed", text: "Saved question “Drill” lost a target, so it has no answer" },
   ]);
+});
+
+test("applies each of the answer's fixes by its title or by its text, but only one at a time", () => {
+  const design = sketchFrom("users 15k/s -> api x7 -> database; admins 5k/s -> reports (service) x2");
+  const state = solveWithoutRisks(design, {});
+  const { fixes, edits } = answerWithEdits(state, state.report);
+  const titles = fixes.map((fix) => fix.slice(0, fix.indexOf(": ")));
+  expect(titles.join()).toContain("cache");
+  for (const [index, text] of edits.entries())
+    expect(editDesign(design, { text }).design).toEqual(editDesign(design, { fixes: titles[index] ?? "" }).design);
+  expect(() => editDesign(design, { fixes: titles })).toThrow("is for the unchanged design");
 });

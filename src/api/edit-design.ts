@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { applyLeadFix } from "#src/core/advice/lead-fix.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { offeredFixes } from "#src/core/advice/offered-fixes.ts";
 import { describeWorsenedAnswers } from "#src/core/advice/questions/worsened-answers.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
@@ -52,12 +54,26 @@ function applyFixes(original: Design, { fixes = [], ...circumstances }: EditOpti
   const wanted = [fixes].flat().map((fix) => (typeof fix === "object" && fix?.at ? findingKey(fix) : `${fix}`));
   if (wanted.length === 0) return { design, notes };
   const state = solvedStateOf(design, circumstances);
-  const offered = offeredFixes(state, refinedReport(state));
+  const shown = refinedReport(state);
+  const offered = offeredFixes(state, shown);
   const all = Object.entries(offered).flatMap(([id, fix]) => (fix ? { ...fix, id, name: fix.title } : []));
   // A title isn't ambiguous if several risks have the same fix.
   const distinct = [...keyBy(all, (fix) => fix.name + JSON.stringify(fix.edit)).values()];
+  const leads = wanted.every((text) => itemById(all, text))
+    ? []
+    : leadFixes(state, shown).filter(({ edits }) => edits.length > 0);
+  const leadOnly = leads.filter(({ title }) => !all.some(({ name }) => name === title));
+  const choices = [...leadOnly.map(({ title }) => ({ id: title, name: title })), ...distinct];
   for (const text of wanted) {
-    const { id, name } = itemById(all, text) ?? findByName("fixes", text, distinct, "a fix", "has no verified fix");
+    const { id, name } = itemById(all, text) ?? findByName("fixes", text, choices, "a fix", "has no verified fix");
+    const lead = itemById(all, text) ? undefined : leads.find(({ title }) => title === name);
+    if (lead && design === original) {
+      design = finishEdit(design, unwrapCommand(applyLeadFix(design, { fix: lead, load: 1 })));
+      notes.push(`Applied fix: ${name}.`, ...runToEnd(describeWorsenedAnswers(state, design)));
+      continue;
+    }
+    if (!itemById(all, id))
+      throwInvalidValue("fixes", `"${name}" is for the unchanged design`, "one of the answer's fixes, listed first");
     // One fix can resolve another's risk or change what it needs, so each is verified on the design so far.
     const current = design === original ? state : solvedStateOf(design, circumstances);
     const fix = (current === state ? offered : offeredFixes(current, refinedReport(current)))[id];

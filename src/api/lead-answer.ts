@@ -5,7 +5,11 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Analysis } from "./types.ts";
 
-export function leadAnswer(state: SolvedState, shown: AnalysisReport, found: readonly LeadFix[]): Analysis["answer"] {
+export function leadAnswer(
+  state: SolvedState,
+  shown: AnalysisReport,
+  found: readonly LeadFix[],
+): Omit<Analysis["answer"], "edits"> {
   const fixes = found.map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
   const isFlowGuessed = guessedFlowOf(state.design, shown).caveat !== null;
   return { text: formatLead(state.design, shown), fixes, ...(isFlowGuessed && { isFlowGuessed }) };

@@ -13,6 +13,8 @@ export interface Analysis {
   readonly answer: {
     readonly text: string;
     readonly fixes: readonly string[];
+    /** For each fix, the `text` that applies it with `edit`. Empty for advice that no edit can express. */
+    readonly edits: readonly string[];
     /** Set until you confirm the flow that an import guessed. To do that, answer `questions`. */
     readonly isFlowGuessed?: true;
   };

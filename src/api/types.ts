@@ -80,7 +80,7 @@ export interface EditOptions extends AnalyzeOptions {
   readonly text?: string;
   /** Names or IDs of components or journeys, or connections such as "api -> db". */
   readonly remove?: string | readonly string[];
-  /** Risks from `analyze` at the same load, or the titles of their fixes. */
+  /** Risks from `analyze` at the same load, or the titles of their fixes or of one of the answer's. */
   readonly fixes?: string | readonly (string | { rule: string; at: readonly string[] })[];
 }
 

@@ -1,15 +1,14 @@
 import { catalog } from "#library/catalog.ts";
+import { answerWithEdits } from "#src/api/answer-with-edits.ts";
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
-import { leadAnswer } from "#src/api/lead-answer.ts";
 import { consequenceJson } from "#src/api/outages-json.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { allWarnings } from "#src/api/read-warnings.ts";
 import { simulationTable } from "#src/api/simulation-summary.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import type { Circumstances } from "#src/api/types.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
@@ -175,7 +174,7 @@ export function formatAnalysisResponse(
     bottleneck: bottleneckOf(limited),
   });
   const data = {
-    answer: leadAnswer(state, shown, leadFixes(state, shown)),
+    answer: answerWithEdits(state, shown),
     passed: report.verdict.passed,
     isPartial: report.verdict.coverage.isPartial,
     ...limitFields(unscaled),

@@ -37,7 +37,7 @@ export const findOutputs = {
 };
 
 export const analysisOutputs = {
-  answer: field("object", "The conclusion (text) and alternative fixes"),
+  answer: field("object", "The conclusion (text), alternative fixes, and their text for edit_design (edits)"),
   fingerprint,
   passed,
   isPartial,

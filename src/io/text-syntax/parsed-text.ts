@@ -243,6 +243,8 @@ export interface ParsedDeclarations {
   readonly at: TextRange;
   readonly name: string;
   readonly statements: readonly Statement[];
+  /** True if the block is marked `changesOnly`. */
+  readonly isEdit: boolean;
   readonly notes: readonly (ParsedNote & { readonly owner?: string })[];
   readonly error: TextError | null;
 }

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { withLiveTables } from "#src/core/appearance/live-tables.ts";
 import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
-import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
 import { allowsGuesses, type Guessable, isGuessed } from "#src/core/design/guesses.ts";
 import { ownField } from "#src/core/design/json-value.ts";
@@ -9,7 +9,8 @@ import type { RouteEntry } from "#src/core/design/route.ts";
 import { appendTo, ascending, groupBy, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { arrowFacts, noGuesses, noInference } from "./declarations/parse-declarations.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { arrowFacts, changesOnly, noGuesses, noInference } from "./declarations/parse-declarations.ts";
 import {
   bareName,
   defaultIdOf,
@@ -47,6 +48,18 @@ export function writeSelectionAsText(design: Design, ids: Iterable<string>): str
   return new DesignWriter(selection, true).text();
 }
 
+/** Writes the records that an edit adds or changes, as a block that applies to the design before it. */
+export function writeChangedRecords(before: Design, after: Design): string {
+  return new DesignWriter(after, false).changesFrom(before);
+}
+
+export function changedRecords<Item extends DesignNode | DesignEdge | Journey>(
+  before: Table<Item>,
+  after: Table<Item>,
+): readonly Item[] {
+  return [...after.values()].filter((item) => !sameJson(item, before.get(item.id)));
+}
+
 /** Returns a sentence about the parts of a design that affect a result but have no text syntax, or null. */
 export function describeOmissions({ scenarios, decisions, nodes }: Design): string | null {
   const counts = {
@@ -79,15 +92,7 @@ class DesignWriter {
   }
 
   text(): string {
-    const {
-      name,
-      requirements,
-      prices: { own = {}, ...prices } = {},
-      nodes,
-      edges,
-      journeys,
-      annotations,
-    } = this.#design;
+    const { requirements, prices: { own = {}, ...prices } = {}, nodes, edges, journeys, annotations } = this.#design;
     const facts = this.#itemsByRule("design", toFacts({ requirements, prices, own }), {}).get(undefined) ?? [];
     const notes = [...annotations.values()].flatMap(({ type, text = "", pinnedTo = "", shows }) => {
       const note = encodeLineBreaks(text.trim().replace(/[\u2028\u2029]/g, "\n"));
@@ -102,10 +107,24 @@ class DesignWriter {
       [...journeys.values()].flatMap((journey) => this.#writeJourney(journey)),
       [...notes, ...(omissions === null ? [] : [`# ${omissions}`])],
     ];
+    return this.#block(sections);
+  }
+
+  changesFrom(before: Design): string {
+    const { nodes, edges, journeys } = this.#design;
+    return this.#block([
+      [`- ${changesOnly}`, ...(this.#marksRecords ? [] : [noInference])],
+      changedRecords(before.nodes, nodes).flatMap((node) => this.#declare("nodes", node)),
+      changedRecords(before.edges, edges).flatMap((edge) => this.#writeEdge(edge)),
+      changedRecords(before.journeys, journeys).flatMap((journey) => this.#writeJourney(journey)),
+    ]);
+  }
+
+  #block(sections: readonly (readonly string[])[]): string {
     const body = sections
       .filter((lines) => lines.length > 0)
       .map((lines) => lines.map((line) => `${wrap(`  ${line}`)}\n`).join(""));
-    return `design ${writeJson(name)} {\n${body.join("\n")}}\n`;
+    return `design ${writeJson(this.#design.name)} {\n${body.join("\n")}}\n`;
   }
 
   /** Returns a record's name if no other has it, or else "@" and its ID. */

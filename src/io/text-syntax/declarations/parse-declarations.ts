@@ -1,3 +1,4 @@
+import { excluding } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { kindsByTitle } from "../name-qualifiers.ts";
 import type { ParsedDeclarations, Statement, TextError, TextRange } from "../parsed-text.ts";
@@ -20,6 +21,9 @@ const noteLine = new RegExp(`^(?:(${word}) )?${commentMark} (.*)`, "d");
 const guessMark = /^\[guess (\S+): (.*)\]$/;
 /** The marks of a record that has no guesses, and of one that inference never changes. */
 export const [noGuesses, noInference] = ["[no guesses]", "[guesses off]"];
+
+/** Marks a block that edits the open design: each declaration replaces the record that has its ID. */
+export const changesOnly = "changes only";
 
 /** The facts that each arrow states. */
 export const arrowFacts = [
@@ -129,6 +133,7 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
   const notes: ParsedDeclarations["notes"][number][] = [];
   const declared = new Set<string>();
   const errors: TextError[] = [];
+  let isEdit = false;
   /** The statement of each open block, or null if the block uses the rest of the syntax. */
   const blocks: (Pick<Statement, "subject" | "inference"> | null)[] = [];
   const reject = (at: TextRange, message: string, expected: string): string => {
@@ -141,7 +146,8 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
     const { head, items, marks } = line;
     if (block === undefined) {
       if (!designHeader.test(head)) return null;
-      const { facts, unread } = readItems(items, "design", undefined);
+      isEdit = items.includes(changesOnly);
+      const { facts, unread } = readItems(excluding(items, [changesOnly]), "design", undefined);
       const design = { subject: "design", inference: marks.includes(noInference) ? "off" : null } as const;
       statements.push({ ...design, at, names: [], facts, rules: new Map() });
       blocks.push(design);
@@ -171,7 +177,7 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
     if (
       read === null ||
       isRepeat ||
-      (read.subject === "edges" && !read.names.every((end) => declared.has(`nodes ${end}`)))
+      (read.subject === "edges" && !isEdit && !read.names.every((end) => declared.has(`nodes ${end}`)))
     ) {
       if (items.length === 0 || block === null) return marks.length === 0 ? null : head;
       return reject(
@@ -197,5 +203,5 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
   });
   const at = { from: header.index, to: header.index + header[0].length };
   if (blocks.length > 0) reject(at, "The design block is incomplete.", "a closing brace");
-  return { declarations: { at, name, statements, notes, error: errors[0] ?? null }, rest };
+  return { declarations: { at, name, statements, notes, isEdit, error: errors[0] ?? null }, rest };
 }

@@ -6,11 +6,11 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { listedCalls, withListedCalls } from "#src/core/design/route.ts";
-import { appendTo, groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { Draft } from "../design-draft.ts";
-import type { ParsedText, Statement, TextError } from "../parsed-text.ts";
+import type { ParsedDeclarations, ParsedText, Statement, TextError } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
-import { defaultIdOf, fromFacts, guessKeyOf, mapReferences, toFacts } from "./record-facts.ts";
+import { defaultIdOf, type Facts, fieldsOf, fromFacts, guessKeyOf, mapReferences, toFacts } from "./record-facts.ts";
 
 type TableName = "nodes" | "edges" | "journeys";
 
@@ -31,7 +31,7 @@ export function planDeclarations(parsed: ParsedText, before: Design): Declared {
   const unchanged = { design: before, stored: before, rest: parsed };
   if (parsed.declarations === undefined) return { ...unchanged, error: null };
   const { statements, notes } = parsed.declarations;
-  const planner = new DeclarationPlanner(before, statements);
+  const planner = new DeclarationPlanner(before, parsed.declarations);
   const error = parsed.declarations.error ?? planner.errors[0] ?? null;
   if (error !== null) return { ...unchanged, error };
   const { draft } = planner;
@@ -69,6 +69,12 @@ export function planDeclarations(parsed: ParsedText, before: Design): Declared {
   return { design, stored: { ...design, ...stored }, rest, error };
 }
 
+/** Returns the facts that a declaration can't state, such as a position. */
+function diagramFacts(record: object, table: TableName): Facts {
+  const declarable = new Set(["guessed", ...fieldsOf(table).map(({ name }) => name)]);
+  return new Map([...toFacts(record)].filter(([path]) => !path.includes(".") && !declarable.has(path)));
+}
+
 class DeclarationPlanner {
   readonly draft: Draft;
   readonly errors: TextError[] = [];
@@ -80,9 +86,15 @@ class DeclarationPlanner {
   readonly #between = new Map<string, string[]>();
   /** The records that no statement has updated yet, by table and name, or by their ends. */
   readonly #unmatched: Map<string, { readonly id: string }[]>;
+  readonly #isEdit: boolean;
 
-  constructor(before: Design, statements: readonly Statement[]) {
+  constructor(before: Design, { statements, isEdit }: ParsedDeclarations) {
     this.draft = new Draft(before);
+    this.#isEdit = isEdit;
+    for (const table of isEdit ? (["nodes", "journeys"] as const) : []) {
+      for (const { id, name } of before[table].values()) if (name) this.references[table].set(name, id);
+      for (const id of before[table].keys()) this.references[table].set(`@${id}`, id);
+    }
     const named = (table: "nodes" | "journeys") =>
       [...before[table].values()].map(({ id, name = `@${id}` }) => ({ id, key: `${table} ${name}` }));
     const edges = [...before.edges.values()].map(({ id, source, target }) => ({
@@ -111,7 +123,8 @@ class DeclarationPlanner {
     const { draft } = this;
     const wanted = String(statement.facts.get("id") ?? defaultIdOf(slug));
     const isTaken = draft[table].has(wanted) || (table === "edges" && draft.nodes.has(wanted));
-    let id = this.#unmatched.get(`${table} ${key}`)?.shift()?.id ?? (isTaken ? null : wanted);
+    const matched = this.#isEdit ? wanted : this.#unmatched.get(`${table} ${key}`)?.shift()?.id;
+    let id = matched ?? (isTaken ? null : wanted);
     while (id === null) {
       const next = draft.newId(wanted);
       if (!draft[table].has(next)) id = next;
@@ -137,6 +150,11 @@ class DeclarationPlanner {
     this.errors.push({ at, code: "missing-reference", message, expected: "a declaration, or no mention of it" });
   }
 
+  #edgesBetween(source: string, target = ""): readonly string[] {
+    if (!this.#isEdit) return this.#between.get(`${source} ${target}`) ?? [];
+    return idsOf([...this.draft.edges.values()].filter((edge) => edge.source === source && edge.target === target));
+  }
+
   #addCall(statement: Statement, journeyId: string): void {
     const { names, facts } = statement;
     const [caller = "", target] = this.#endsOf(statement);
@@ -145,7 +163,7 @@ class DeclarationPlanner {
       (_, name) => this.references.nodes.get(name) ?? this.#reject(statement, name),
     );
     const { edge: number = 1, ...call } = fromFacts(resolved);
-    const edge = this.#between.get(`${caller} ${target}`)?.[Number(number) - 1];
+    const edge = this.#edgesBetween(caller, target)[Number(number) - 1];
     const journey = this.draft.journeys.get(journeyId);
     if (journey === undefined || caller === "" || (edge === undefined && names[1] !== "")) {
       this.#reject(statement, joinNonEmpty(names, " -> "));
@@ -158,6 +176,7 @@ class DeclarationPlanner {
   #addRecord(statement: Statement, table: TableName): string {
     const { facts, rules, inference } = statement;
     const [source = "", target = ""] = this.#endsOf(statement);
+    if (table === "edges" && !(source && target)) this.#reject(statement, statement.names[source ? 1 : 0] ?? "");
     const ends = `${source} ${target}`;
     const id = this.ids.get(statement) ?? this.#assignId(statement, table, ends, `${source}-to-${target}`);
     if (table === "edges") appendTo(this.#between, ends, id);
@@ -174,7 +193,10 @@ class DeclarationPlanner {
     const guesses = [...resolve(true)].filter(([path]) => !isOutdated || (table !== "edges" && !path.includes(".")));
     const old: Partial<Unchecked> = { ...(this.draft.before[table].get(id) as Unchecked | undefined) };
     const { settings: _settings, guessed: _guessed, route: _route, ...kept } = old;
-    const oldFacts = toFacts({ ...kept, settings: (old.kind ?? "") === kind ? userSettings(old) : {} });
+    const keepsShape = table === "edges" && old.source === source && old.target === target;
+    const oldFacts = this.#isEdit
+      ? diagramFacts(keepsShape ? old : kept, table)
+      : toFacts({ ...kept, settings: (old.kind ?? "") === kind ? userSettings(old) : {} });
     const record: Record<string, JsonValue> = {
       ...(kindDirectory.isContainer(String(kind)) && { size: emptyContainerSize }),
       ...fromFacts(new Map([...oldFacts, ...guesses, ...resolve(false)])),
