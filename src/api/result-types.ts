@@ -294,6 +294,8 @@ export interface Simulation {
     offeredPerSecond: number;
     completedPerSecond: number;
     errorRate: number;
+    /** Requests that are still piled up at the end count as failed. Null if none ended or piled up. */
+    outcome: Analysis["journeys"][number]["outcome"];
     latencyMs: Percentiles<Measured>;
   }>[];
   readonly nodes: readonly Readonly<{

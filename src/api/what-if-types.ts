@@ -85,7 +85,14 @@ export interface TimedImpact {
   readonly requests: number;
   /** Errors and timeouts beyond those of normal traffic, including those during recovery. */
   readonly failedRequests: number;
-  /** The most messages and requests that are queued at one time. */
+  /** Requests that succeed after waiting in a backlog, including those during recovery. */
+  readonly slowRequests: number;
+  /** Total rates in normal operation, and their means over the period of `requests`. */
+  readonly before: Readonly<Record<"okPerSecond" | "slowPerSecond" | "failedPerSecond", number>>;
+  readonly after: TimedImpact["before"];
+  /** Set for an outage of an overloaded design. All values then assume that the overload is fixed. */
+  readonly isRelieved?: true;
+  /** The most messages and requests that are queued at one time. A topic counts its largest lag. */
   readonly peakBacklog: number;
   /** From the end of the spike or failure. Null if the design doesn't recover by itself. */
   readonly recoveryMs: number | null;

@@ -4,7 +4,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { computeFixEffect } from "#src/core/advice/fix-effect.ts";
 import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
-import { totalErrorRate } from "#src/core/advice/questions/timed-rows.ts";
+import { failedShareOf } from "#src/core/advice/questions/timed-rows.ts";
 import { describeWorsenedAnswers } from "#src/core/advice/questions/worsened-answers.ts";
 import { topActions } from "#src/core/advice/top-actions.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
@@ -43,7 +43,7 @@ test("the fixes for a zone outage keep a gateway scaling in a spike, and a fixed
   const { fixes } = answerOf(billing, { type: "down", target: "zone:1", forMs: 600_000 });
   expect(fixes.map(({ title, detail }) => title + detail).join()).toContain("API gateway from 2 to at least 3");
   const fixed = fixes.reduce((design, { edit }) => edited(design, edit), billing);
-  expect(totalErrorRate(timed(fixed, [sale]))).toBeLessThan(0.02);
+  expect(failedShareOf(timed(fixed, [sale]).impact)).toBeLessThan(0.02);
   const pinned = edited(billing, { nodeSettings: { "api-gateway": { instances: 3 } } });
   expect(runToEnd(describeWorsenedAnswers(solve(withSaved(billing, sale)), pinned))).toEqual([
     "Worsens “Q0”: its error rate rises from 1% to 100%.",
@@ -87,7 +87,7 @@ test.each(sampleOf(realisticDesigns, 19))("no fix of $id worsens a saved answer 
     for (const { edits, text } of fixes) {
       const after = timed(edits.reduce(edited, design), [effect]);
       const isWorse =
-        totalErrorRate(after) > 1.1 * totalErrorRate(before) + 1e-4 ||
+        failedShareOf(after.impact) > 1.1 * failedShareOf(before.impact) + 1e-4 ||
         after.impact.lostMessages > 1.1 * before.impact.lostMessages + 1 ||
         (after.impact.recoveryMs === null && before.impact.recoveryMs !== null && before.usual.growing.length === 0);
       if (isWorse) expect(text, JSON.stringify(edits)).toContain(`orsens “Q${index}”`);

@@ -1,3 +1,4 @@
+import { componentState } from "#src/core/results/component-state.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 
 type NodePoint = SeriesPoint["nodes"][number];
@@ -7,6 +8,7 @@ type JourneyPoint = SeriesPoint["journeys"][number];
 export function nodePoint(id: string, overrides: Partial<NodePoint> = {}): NodePoint {
   return {
     id,
+    state: componentState({ utilization: overrides.offeredUtilization ?? overrides.utilization ?? 0 }),
     arrivalsPerSecond: 0,
     errorRate: 0,
     queueLength: 0,
@@ -26,6 +28,7 @@ export function journeyPoint(id: string, overrides: Partial<JourneyPoint> = {}):
     id,
     offeredPerSecond: 1000,
     completedPerSecond: 1000,
+    slowPerSecond: 0,
     failedPerSecond: 0,
     failedPerSecondByCause: {},
     latencyMs: { mean: 5, p50: 4, p99: 20 },

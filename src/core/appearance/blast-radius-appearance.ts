@@ -16,7 +16,9 @@ export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): C
   const utilization = label === "Blocked" ? null : mark.utilization;
   const sized = scaledTo === undefined ? card : withCaption(card, `Scales to ${formatCount(scaledTo)}`);
   const empty = { ...sized, ...noMetrics, isBottleneck: false };
-  const loaded = utilization === null ? empty : withUtilization(empty, utilization, utilizationState(utilization));
+  const shown = mark.isFlow && utilization ? Math.min(1, utilization) : utilization;
+  const loaded =
+    shown === null ? empty : withUtilization(empty, shown, utilizationState(shown), mark.isFlow ? "busy" : "util");
   if (role === null) return { ...loaded, state: "ok" };
   const state = roleStates[role];
   // If the tag has the utilization, the card shows only its bar.

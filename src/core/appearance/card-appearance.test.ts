@@ -164,16 +164,20 @@ describe("metrics", () => {
 
 describe("in a simulation", () => {
   const healthy: LiveNode = {
+    state: "ok",
     ...{ arrivalsPerSecond: 120, errorRate: 0, queueLength: 0, utilization: 0.6, offeredUtilization: 0.6 },
     ...{ servers: 2, instancesUp: 2, instancesDown: 0, hitRatio: null, isDown: false, downForSeconds: null },
   };
 
   test.each<[Partial<LiveNode>, string]>([
-    [{}, "2 instances | 120 req/s | 60% util"],
+    [{}, "2 instances | 120 req/s | 60% busy"],
     [{ errorRate: 0.66 }, "2 instances | 120 req/s | 66% errors"],
     [{ errorRate: 0.99937 }, "2 instances | 120 req/s | 100% errors"],
-    [{ errorRate: 0.66, offeredUtilization: 2.98 }, "2 instances | 120 req/s | 298% util | Overloaded"],
-    [{ instancesUp: 1, instancesDown: 1 }, "1 of 2 up | 120 req/s | 60% util"],
+    [
+      { errorRate: 0.66, offeredUtilization: 2.98, state: "overloaded" },
+      "2 instances | 120 req/s | 100% busy | Overloaded",
+    ],
+    [{ instancesUp: 1, instancesDown: 1 }, "1 of 2 up | 120 req/s | 60% busy"],
     [{ isDown: true, downForSeconds: 28, instancesDown: 2 }, "Down for 28 s | 0 req/s | 0 of 2 up | Down"],
     [{ isDown: true, downForSeconds: 28, hitRatio: 0 }, "Down for 28 s | 0 req/s | 0% hit rate | Down"],
   ])("a card with %j reads %j", (change, text) => {

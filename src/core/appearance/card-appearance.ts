@@ -118,7 +118,6 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
-  // Utilization counts the requests that an overloaded caller holds back, so the rate does too.
   const throughput = throughputMetric(metrics.demandPerSecond, facts.rateNoun);
   if (card.isSource) {
     const status = { value: "", label: formatUnits(facts.journeyCount, "journey") };
@@ -151,10 +150,15 @@ export function cardColors(
   return { accent: ink, tint: fill };
 }
 
-export function withUtilization(card: CardAppearance, utilization: number, state: LoadState): CardAppearance {
+export function withUtilization(
+  card: CardAppearance,
+  utilization: number,
+  state: LoadState,
+  label: "util" | "busy" = "util",
+): CardAppearance {
   // Smaller values would take too much space.
   const value = utilization > 0 && utilization < 0.001 ? "<0.1%" : formatUtilization(utilization);
-  const status = { value, label: "util", state };
+  const status = { value, label, state };
   return { ...card, state, status, bar: utilizationBar(utilization, state), shardBars: null };
 }
 

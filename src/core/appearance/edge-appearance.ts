@@ -7,12 +7,11 @@ import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
-import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import type { LiveNode, LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import { formatConditionOverrides } from "#src/core/metrics/text/format-condition.ts";
-import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -61,12 +60,12 @@ export function strokeStyleOf(edge: DesignEdge, report: Pick<EdgeReport, "mode">
 export function stateOfEdgesInto(target: NodeHeadline | undefined): EdgeState {
   if (target === undefined) return "normal";
   if (target.availability === 0) return "down";
-  return target.capacityPerSecond !== null && loadStateOf(target) === "over" ? "over" : "normal";
+  return isOverloaded(target) ? "over" : "normal";
 }
 
 export function liveStateOfEdgesInto(target: LiveNode): EdgeState {
   if (target.isDown) return "down";
-  return isLiveOverloaded(target) ? "over" : "normal";
+  return target.state === "overloaded" ? "over" : "normal";
 }
 
 /** A simulated hit ratio within this distance of the analyzed one is sampling noise. */

@@ -1,5 +1,6 @@
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
-import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
+import { busyFraction } from "#src/core/metrics/simulation/live-state.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -29,7 +30,8 @@ export function liveAppearance(
   noun: DesignFacts["rateNoun"],
   shards?: readonly ShardReport[],
 ): CardAppearance {
-  const { offeredUtilization, errorRate } = live;
+  const { errorRate } = live;
+  const busy = busyFraction(live);
   if (live.isDown) {
     const seconds = live.downForSeconds ?? 0;
     const caption = seconds === 0 ? "Down" : `Down for ${formatDurationMs(1000 * seconds)}`;
@@ -48,13 +50,11 @@ export function liveAppearance(
     subtitle: card.isSource ? formatCardMetric(throughput) : liveCaption(card.subtitle, live),
     throughput,
   };
-  const state = utilizationState(offeredUtilization ?? 0);
+  const state = loadStateOf(live);
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(roundToDigits(errorRate, 2)), label: "errors", state: "over" } };
-  if (offeredUtilization === null) return { ...base, status: card.bar === null ? card.status : null };
-  // Threads that wait for an overloaded dependency also count as busy.
-  if (state === "over" && card.isBlocked && !card.isBottleneck) return card;
-  const loaded = withUtilization(base, offeredUtilization, state);
+  if (busy === null) return { ...base, status: card.bar === null ? card.status : null };
+  const loaded = withUtilization(base, busy, state, "busy");
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };
   return { ...loaded, status, shardBars: liveShardBars(shards, live) };

@@ -147,7 +147,7 @@ test("compares the cost with the budget, or else names the largest cost", () => 
   const file = withRate(400, 100);
   expect(tileOf("cost", { ...file, requirements: { monthlyBudget: 1 } })).toMatch(/missed \| Over \$1 budget$/);
   expect(tileOf("cost", { ...file, requirements: { monthlyBudget: 9000 } })).toMatch(/met \| Within \$9,000 budget$/);
-  expect(tileOf("cost", file)).toMatch(/^\$[\d.,]+ at least \| info \| API is 100%$/);
+  expect(tileOf("cost", file)).toMatch(/^\$[\d.,]+ \| info \| API is 100%$/);
   const { design, report } = analyzeFile(file);
   const unpriced = { ...report, cost: { ...report.cost, monthlyTotal: null } };
   expect(format(headlineTiles(design, unpriced, null).cost)).toBe("– | info | No prices yet");
@@ -171,8 +171,7 @@ test("shows a simulation's backlog as a failure, even without errors", () => {
   const total: LiveJourney = {
     offeredPerSecond: 100,
     successfulPerSecond: 27,
-    errorRate: 0,
-    successRate: 0.27,
+    outcome: { okPerSecond: 0, slowPerSecond: 27, failedPerSecond: 73 },
     status: "falling-behind",
     p99Ms: 2000,
     sustainedP99Ms: 2000,
@@ -183,7 +182,8 @@ test("shows a simulation's backlog as a failure, even without errors", () => {
     "2 s | missed | order, SLO 200 ms",
     "27% | missed | Requests are queueing",
   ]);
-  const journeys = new Map([["order", { ...total, successRate: 1, status: "ok" as const }]]);
+  const outcome = { okPerSecond: 100, slowPerSecond: 0, failedPerSecond: 0 };
+  const journeys = new Map([["order", { ...total, outcome, status: "ok" as const }]]);
   expect(liveTiles(design, report, "order", { total, journeys }).availability).toEqual(tiles.availability);
 });
 

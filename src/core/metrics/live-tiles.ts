@@ -1,11 +1,14 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatPercent, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
+import { successRateOf } from "./simulation/completion-rate.ts";
 import type { LiveState } from "./simulation/live-state.ts";
-import { isJourneyDown, type LiveTraffic } from "./simulation/live-traffic.ts";
+import { isJourneyDown, type LiveTraffic, liveFailedShare } from "./simulation/live-traffic.ts";
+import { formatOutcome, formatShare } from "./text/outcome-text.ts";
 import { headlineJourneys, selectedOrWorstJourney } from "./worst-journey.ts";
 
 /** Returns the tiles that change during a simulation, for the moment at the playhead. */
@@ -58,7 +61,7 @@ function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "
   const sloMs = design.journeys.get(id)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms;
   if (sloMs === undefined) return { ...tile, status: "info", detail: ", no SLO" };
   // Failed requests count against the SLO, so more than 1% of them misses it however fast the rest are.
-  if (journey.sustainedP99Ms <= sloMs && journey.errorRate > 0.01) {
+  if (journey.sustainedP99Ms <= sloMs && liveFailedShare(journey) > 0.01) {
     return { ...tile, status: "missed", detail: ", high error rate" };
   }
   if (journey.sustainedP99Ms <= sloMs && journey.p99Ms > sloMs) {
@@ -69,12 +72,13 @@ function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "
 }
 
 function successTile(design: Design, { total, journeys }: Pick<LiveState, "total" | "journeys">): MetricTile {
-  const { successRate, errorRate, status } = total;
+  const { outcome, status } = total;
+  const successRate = successRateOf(outcome);
   const [down, ...others] = [...journeys].flatMap(([id, traffic]) => (isJourneyDown(traffic) ? id : []));
-  const errors = errorRate === 0 ? "No errors" : `${formatPercent(errorRate, { digits: 2 })} errors`;
+  const errors = outcome === null || sharesOf(outcome).ok === 1 ? "No errors" : formatOutcome(outcome);
   return {
     label: "Success rate",
-    value: successRate === null ? NO_VALUE : formatPercent(successRate),
+    value: successRate === null ? NO_VALUE : formatShare(successRate),
     unit: "",
     status: status === "ok" ? "met" : "missed",
     detail: status === "falling-behind" ? "Requests are queueing" : errors,

@@ -1,6 +1,8 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { FailureCause, SimulationLogEvent, TraceSpan } from "#src/core/engine/simulation/replication-record.ts";
 import type { Measured } from "#src/core/engine/simulation/results/pooled-records.ts";
+import type { ComponentState } from "./component-state.ts";
 
 export type { Measured };
 
@@ -56,6 +58,7 @@ export interface SimulationReport {
 interface RequestCounts {
   readonly requests: number;
   readonly failedRequests: number;
+  readonly slowRequests: number;
 }
 
 /** One whole run after its warm-up, from the mean of all runs. Times are from the start of the warm-up. */
@@ -66,6 +69,8 @@ export interface RunTotals extends RequestCounts {
   readonly worstPeriod: (RequestCounts & { readonly fromSeconds: number; readonly toSeconds: number }) | null;
   /** The most requests and messages that are queued at one time. `node` has the longest queue. */
   readonly peakBacklog: { readonly count: number; readonly node: string; readonly atSeconds: number } | null;
+  /** Like the peak, it counts only the largest lag among a topic's consumer groups. */
+  readonly backlogAtEnd: number;
   /** Messages that run out of delivery attempts. */
   readonly deadLetters: number;
   /** Messages that expire, don't fit in a queue, or fail their only attempt, and async calls that fail. */
@@ -103,6 +108,8 @@ export interface WarmUpReport {
 
 export interface SimulatedJourney {
   readonly id: string;
+  /** The requests that pile up until the run ends count as failed. Null if none ended or piled up. */
+  readonly outcome: JourneyOutcome | null;
   readonly offeredPerSecond: number;
   readonly completedPerSecond: number;
   /** Failed requests divided by finished requests. */
@@ -206,6 +213,8 @@ export interface SeriesPoint {
     readonly id: string;
     readonly offeredPerSecond: number;
     readonly completedPerSecond: number;
+    /** The completed requests that waited in a backlog. */
+    readonly slowPerSecond: number;
     readonly failedPerSecond: number;
     readonly failedPerSecondByCause: ByCause;
     /** Latency of requests that completed in this interval. Null if none did. */
@@ -214,6 +223,7 @@ export interface SeriesPoint {
   /** In the same order as the report's `nodes`. */
   readonly nodes: readonly {
     readonly id: string;
+    readonly state: ComponentState;
     readonly arrivalsPerSecond: number;
     /** Failed requests divided by finished requests, including errors from downstream calls. */
     readonly errorRate: number;

@@ -1,7 +1,7 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { DesignQuestion } from "#src/core/design/design-question.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import type { OutcomeChange, OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
+import type { OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
 
 /** A spike has only traffic effects. A failure has any others, and can include traffic. */
 export type WhatIfQuestion =

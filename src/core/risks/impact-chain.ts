@@ -1,4 +1,3 @@
-import { liveFailedShare } from "#src/core/metrics/simulation/live-traffic.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
@@ -6,6 +5,7 @@ import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { LiveNode, LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import type { LiveJourney } from "#src/core/metrics/simulation/live-traffic.ts";
+import { liveFailedShare } from "#src/core/metrics/simulation/live-traffic.ts";
 import { formatOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";

@@ -4,29 +4,29 @@ import { weightedLimiterArrivals } from "#src/core/compile/vendor-quotas.ts";
 import { copyOutcomes, meanAttempts, type OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
 import { ProgramFlow } from "#src/core/engine/flow/program-flow.ts";
 import { redeliver, retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
+import {
+  attemptOf,
+  fixedTiming,
+  followedBy,
+  noTime,
+  queuesWithoutBound,
+  type Timing,
+  type TimingSource,
+  timingOf,
+} from "#src/core/engine/flow/request-times.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
-import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
 import { appendTo, getOrCreate, minOf, sumBy } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
 import { totalBackoffMs } from "#src/core/what-if/queue-limits.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
 import { OwedCalls } from "./owed-calls.ts";
-import {
-  attemptOf,
-  fixedTiming,
-  followedBy,
-  noTime,
-  type Timing,
-  type TimingSource,
-  timingOf,
-} from "./request-times.ts";
 import {
   type FluidCall,
   fluidCallsOf,
@@ -61,7 +61,7 @@ export class FluidNetwork implements TimingSource {
   /** Each journey's request rate. */
   readonly offered: number[] = [];
   readonly #users: readonly { readonly journey: number; readonly count: number; readonly visits: ArrayLike<number> }[];
-  readonly #limits: readonly Resource[];
+  readonly limits: readonly Resource[];
   readonly #callsTo = new Map<number, FluidCall[]>();
   readonly #deliveries: ReadonlySet<number>;
   readonly #unbufferedSends: readonly number[];
@@ -84,8 +84,8 @@ export class FluidNetwork implements TimingSource {
     this.#failingMs = normal ? normal.#failingMs : new Map();
     this.pools = serverPoolsOf(variant);
     this.inboxes = this.pools.flatMap(({ inbox }) => inbox ?? []);
-    this.#limits = rateLimitsOf(variant);
-    this.queues = [...this.pools, ...this.inboxes, ...this.#limits].map(({ queue }) => queue);
+    this.limits = rateLimitsOf(variant);
+    this.queues = [...this.pools, ...this.inboxes, ...this.limits].map(({ queue }) => queue);
     this.#deliveries = new Set(this.inboxes.flatMap(({ calls }) => calls));
     for (const call of fluidCallsOf(variant)) appendTo(this.#callsTo, call.site.routine, call);
     this.guardedCalls = model.calls.flatMap(({ timeoutMs, circuitBreaker, routine }) =>
@@ -123,9 +123,9 @@ export class FluidNetwork implements TimingSource {
         return { ...journey, ratePerSecond: rate };
       });
       this.traffic = solveTraffic({ ...model, journeys }, graph, this.#outcomes, 1);
-      const sent = this.inboxes.map(({ partialCalls }) => partialCalls.map(({ call }) => this.#sentOver(call)));
+      const sent = this.inboxes.map(({ partialCalls }) => partialCalls.map(({ call }) => this.sentOver(call)));
       const demands = weightedLimiterArrivals(this.variant.compiled, this.traffic);
-      for (const [index, { queue, randomLoss }] of this.#limits.entries()) {
+      for (const [index, { queue, randomLoss }] of this.limits.entries()) {
         const limit = model.limiters[index]?.ratePerSecond ?? 0;
         error = Math.max(error, queue.update(demands[index] ?? 0, limit, seconds));
         this.#outcomes.passed[index] = (1 - queue.perArrival(queue.rejected, 0)) * (1 - randomLoss);
@@ -142,21 +142,25 @@ export class FluidNetwork implements TimingSource {
     }
   }
 
-  /** Ends the time step. Returns the seconds until a queue is empty at these rates. */
+  /** Ends the time step. Returns the seconds until a queue peaks or is empty at these rates. */
   commit(seconds: number): number {
-    const untilEmpty = minOf(this.queues, (queue) => queue.commit(seconds));
-    for (const { queue, calls, partialCalls, success } of this.inboxes) {
+    let untilChange = minOf(this.queues, (queue) => queue.commit(seconds));
+    for (const { queue, calls, partialCalls, success, weight, isOwnLimit } of this.inboxes) {
       const { key } = queue.settings;
       this.#failingMs.set(key, success > 1 - tolerance ? 0 : 1000 * seconds + (this.#failingMs.get(key) ?? 0));
       const failedMessages = (1 - success) * sumBy(calls, this.#attemptsOf);
       const kept = seconds * (queue.arrivals.value * (1 - success) - queue.rejected);
       const added = partialCalls.map(({ call, edge, fraction }) => {
-        const perMessage = Math.min(1, (this.#sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
+        const perMessage = Math.min(1, (this.sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
         return [edge, Math.max(0, kept) * perMessage * (1 - fraction)] as const;
       });
-      getOrCreate(this.#owed, key, () => new OwedCalls()).record(queue.length, added);
+      const owed = getOrCreate(this.#owed, key, () => new OwedCalls());
+      owed.record(queue.length, added);
+      const { count, peaksIn } = owed.displace(queue, isOwnLimit ? weight : 1, seconds);
+      queue.displaced = count;
+      untilChange = Math.min(untilChange, peaksIn);
     }
-    return untilEmpty;
+    return untilChange;
   }
 
   /** @param sent The rate of each partial call without the owed ones. */
@@ -167,6 +171,13 @@ export class FluidNetwork implements TimingSource {
       const usual = sumBy(partialCalls, (other, index) => (other.edge === edge ? (sent[index] ?? 0) : 0));
       if (usual > 0) this.#outcomes.attempts[call] = (this.#outcomes.attempts[call] ?? 1) * (1 + extra / usual);
     }
+  }
+
+  /** Returns the time that a message in the backlog spends on the calls that it owes. */
+  #owedMs({ queue, partialCalls }: Inbox): number {
+    const owed = this.#owed.get(queue.settings.key);
+    const byEdge = new Map(partialCalls.map(({ edge, call }) => [edge, this.ofCall(call).meanMs]));
+    return sumBy([...byEdge], ([edge, ms]) => ms * (owed?.perMessage(edge) ?? 0));
   }
 
   #dependsOnCalls({ index, inbox }: ServerPool): boolean {
@@ -211,9 +222,9 @@ export class FluidNetwork implements TimingSource {
         served < 1 ? (Math.max(0, 1 - fraction) * queue.perArrival(queue.rejected, 0)) / (1 - served) : 0;
       left = Math.max(0, left - rate);
     }
-    return inbox === null
-      ? error
-      : Math.max(error, this.#updateInbox(inbox, Math.max(0, capacity - direct) / inbox.visits, seconds));
+    if (inbox === null) return error;
+    if (holds.length > 0) inbox.weight = 1 + ratioOrZero(this.#owedMs(inbox), serviceMs.value);
+    return Math.max(error, this.#updateInbox(inbox, Math.max(0, capacity - direct) / inbox.visits, seconds));
   }
 
   /**
@@ -250,16 +261,18 @@ export class FluidNetwork implements TimingSource {
     const [early, final] = [redeliver(policy, randomFailure), redeliver(policy, 1 - succeeds)];
     const blend = (before: number, after: number): number => before + late * (after - before);
     const [attempts, leaving] = [blend(early.attempts, final.attempts), blend(success, 1)];
-    const arriving = sumBy(calls, (call) => this.#sentOver(call));
+    const arriving = sumBy(calls, (call) => this.sentOver(call));
     const delivered = sumBy(calls, this.#attemptsOf) / attempts;
     // A failed message would fail again, so a consumer works on its backlog only as fast as nearly all succeed.
     const target =
       success > 1 - tolerance ? Math.max(1.01 * capacity, maxDeliveries.value) : 1.01 * success * delivered;
-    const resources = { limiters: this.#limits, stations: this.pools };
+    const resources = { limiters: this.limits, stations: this.pools };
     const spare = inbox.drainLimits.map((use) => (resources[use.of][use.resource]?.queue.spare ?? 0) / use.perMessage);
     const allowed = delivered + Math.min(...spare) / inbox.visits / attempts;
     const change = maxDeliveries.moveTo(Math.max(arriving, Math.min(target, allowed)));
-    const maxTried = Math.min(capacity / attempts, maxDeliveries.value);
+    const ownLimit = Math.min(capacity / attempts, arriving + (capacity / attempts - arriving) / inbox.weight);
+    const maxTried = Math.min(ownLimit, maxDeliveries.value);
+    inbox.isOwnLimit = ownLimit <= maxDeliveries.value;
     const error = queue.update(arriving, maxTried * leaving, seconds);
     const tried = Math.min(maxTried, queue.served / leaving) || 0;
     const exhausted = tried * blend(early.exhausted, final.exhausted);
@@ -275,14 +288,14 @@ export class FluidNetwork implements TimingSource {
 
   readonly #attemptsOf = (call: number): number => required(this.traffic.attempts[call], "call rate");
 
-  #sentOver(call: number): number {
+  sentOver(call: number): number {
     return this.#attemptsOf(call) / (this.#outcomes.attempts[call] || 1);
   }
 
   #successOf({ calls, flushes }: Inbox): number {
     // Only the messages that the consumer processes reach a flush.
     const failuresOf = ({ call, routine }: Flush): number =>
-      (this.#sentOver(call) * (1 - this.ofCall(call).success)) /
+      (this.sentOver(call) * (1 - this.ofCall(call).success)) /
       ((this.traffic.visits[routine] ?? 0) * (this.timings[routine]?.success ?? 1));
     const weightOf = (call: number): number => this.#attemptsOf(call) + 1e-30;
     const successOf = (call: number): number =>
@@ -340,11 +353,13 @@ export class FluidNetwork implements TimingSource {
     const running = step.op === "work" && quota ? fixedTiming(unthrottledMs(step.demand, quota)) : service;
     const own = pool?.station.isPacer ? noTime : running;
     const bypasses = step.lane !== undefined && this.#outcomes.completed[step.lane] === 1;
-    if (pool === undefined || bypasses || (success === 1 && pool.queue.waitMs === 0)) return own;
-    const { waitMs, waitMs2 } = pool.queue;
+    if (pool === undefined || bypasses || (success === 1 && pool.queue.waitMs + pool.queue.servedLate === 0))
+      return own;
+    const { waitMs, waitMs2, served, servedLate } = pool.queue;
+    const slow = queuesWithoutBound(pool.station) ? ratioOrZero(servedLate, served) : 0;
     // A full queue rejects at once, but a request that times out has waited.
     const meanMs = pool.station.queueLimit === null ? waitMs : success * waitMs;
-    return followedBy({ success, meanMs, baseMs: 0, waitMs, waitMs2 }, own);
+    return followedBy({ success, slow, meanMs, baseMs: 0, waitMs, waitMs2 }, own);
   }
 
   /** Returns the messages per second that run out of attempts, and that brokers discard or dead-letter. */
@@ -358,23 +373,7 @@ export class FluidNetwork implements TimingSource {
     const batchOf = (call: number): number => resolved.edges[model.calls[call]?.edge ?? -1]?.batch ?? 1;
     return (
       this.exhaustedRate(true) +
-      sumBy(this.#unbufferedSends, (call) => batchOf(call) * this.#sentOver(call) * (this.#outcomes.failed[call] ?? 0))
+      sumBy(this.#unbufferedSends, (call) => batchOf(call) * this.sentOver(call) * (this.#outcomes.failed[call] ?? 0))
     );
-  }
-
-  /** Returns each journey's failures per second, including the sends that a full broker refuses or blocks. */
-  failedRates(): readonly number[] {
-    const { model, intentionalRejections } = this.variant.prepared;
-    const failed = model.journeys.map(
-      ({ routine }, index) =>
-        (this.offered[index] ?? 0) * Math.max(0, (this.failures[routine] ?? 0) - (intentionalRejections[index] ?? 0)),
-    );
-    for (const { queue, calls, failsSenders } of this.inboxes)
-      for (const call of failsSenders && queue.rejected > 0 ? calls : []) {
-        const journey = calledRoutine(model, call)?.journey ?? 0;
-        const refused = this.#sentOver(call) * queue.settings.entrySize * queue.perArrival(queue.rejected, 0);
-        failed[journey] = Math.min(this.offered[journey] ?? 0, (failed[journey] ?? 0) + refused);
-      }
-    return failed;
   }
 }

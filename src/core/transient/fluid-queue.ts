@@ -1,3 +1,4 @@
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { Damped } from "./damped.ts";
@@ -40,11 +41,17 @@ export class FluidQueue {
   capacity = 0;
   /** The added arrival rate that would saturate the busiest group. */
   spare = 0;
+  /** The busiest group's arrivals divided by its capacity. It's at least 1 while that group has a backlog. */
+  load = 0;
+  /** The part of `served` that comes from a backlog. */
+  servedLate = 0;
   /** The fraction of its instances that are running. */
   #scale = 1;
   growth: Growth = [];
   /** Requests that count as rejected, but stay queued until their deadline. They delay no others. */
   expiring = 0;
+  /** New messages that wait while the consumer repeats failed ones. `length` already covers their work. */
+  displaced = 0;
   /** The first two moments of a new arrival's queueing delay. */
   waitMs = 0;
   waitMs2 = 0;
@@ -125,6 +132,7 @@ export class FluidQueue {
     this.capacity = capacity;
     this.spare = capacity / maxOf(groups, (group) => group.traffic / group.capacity, 1) - arriving;
     this.served = this.rejected = this.waitMs = this.waitMs2 = 0;
+    this.load = this.servedLate = 0;
     for (let index = 0; index < groups.length; index++) {
       const [group, end, start = 0] = [groups[index], this.#end[index], this.#start[index]];
       if (group === undefined || end === undefined) continue;
@@ -143,6 +151,14 @@ export class FluidQueue {
       if (start > 0 || Math.max(available, arriving * group.traffic) > rate) error = Math.max(error, change);
       const isFull = unlimited > limit && end.value >= 0.99 * limit;
       const waitMs = 1000 * waitWith(this.growth, end.value / rate);
+      const hasBacklog = Math.max(start, end.value) > minRate && this.settings.entrySize > 0;
+      const load = Math.max(
+        (arriving * group.traffic) / rate,
+        hasBacklog ? served / rate : 0,
+        Number(hasBacklog && this.#isThrottled),
+      );
+      this.load = Math.max(this.load, load);
+      if (hasBacklog || saturates(load)) this.servedLate += served;
       this.served += served;
       this.rejected += isFull ? available - served - limit / seconds : end.value / patienceSeconds;
       this.waitMs += group.traffic * waitMs;

@@ -1,5 +1,7 @@
+import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
 import { instancesPaidFor } from "#src/core/compile/results/cost/monthly-usage.ts";
+import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { addTo, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -8,8 +10,7 @@ import type { ScalingFleet } from "./scaling-fleet.ts";
 
 /**
  * Returns a function for the dollars per second beyond the normal bill. Usage lines follow the demand on their
- * component or connection, so retry storms and redeliveries cost nothing, and
- * added instances cost the same as the existing ones.
+ * component or connection, and added instances cost the same as the existing ones. Retry storms cost nothing.
  */
 export function extraCostRate(normal: Variant, fleets: readonly ScalingFleet[]): (now: Variant) => number {
   const { compiled, demand } = normal;
@@ -23,13 +24,25 @@ export function extraCostRate(normal: Variant, fleets: readonly ScalingFleet[]):
     const cost = monthly.capacity.get(fleet.node) ?? 0;
     return node ? { fleet, cost: cost / instancesPaidFor(node, busyServers / peakFactor) } : [];
   });
-  return (now) =>
-    (sumBy(usage, ({ id, cost, rate }) => (rate > 0 ? cost * (demandOn(now, id) / rate - 1) : 0)) +
-      sumBy(instances, ({ fleet, cost }) => cost * (fleet.billed - fleet.from))) /
-    secondsPerMonth;
+  const peakCounts = new Map<string, number>();
+  return (now) => {
+    const ofUsage = sumBy(usage, ({ id, cost, rate }) => (rate > 0 ? cost * (demandOn(now, id) / rate - 1) : 0));
+    const ofInstances = sumBy(instances, ({ fleet, cost }) => {
+      // Blocked threads can make an autoscaler add more instances than any demand so far needs.
+      const needed = Math.max(peakCounts.get(fleet.node) ?? fleet.from, neededCount(now, fleet));
+      peakCounts.set(fleet.node, needed);
+      return cost * (Math.min(fleet.billed, needed) - fleet.from);
+    });
+    return (ofUsage + ofInstances) / secondsPerMonth;
+  };
 }
 
-function demandOn({ compiled, prepared, loads }: Variant, id: string): number {
-  const calls = compiled.callsOfEdge[compiled.model.edgeIds.indexOf(id)] ?? [];
-  return itemById(loads(), id)?.demandPerSecond ?? sumBy(calls, (call) => prepared.unthrottled.attempts[call] ?? 0);
+function neededCount({ compiled, demand }: Variant, { node, max }: ScalingFleet): number {
+  const station = compiled.stationOfNode[nodeIndexOf(compiled.resolved, node)] ?? -1;
+  const policy = compiled.model.stations[station]?.autoscaling;
+  return policy === undefined ? max : (demand().stations[station]?.servers ?? 0) / policy.instanceServers;
+}
+
+function demandOn({ compiled, demand, loads }: Variant, id: string): number {
+  return itemById(loads(), id)?.demandPerSecond ?? edgeCallRate(compiled, demand(), compiled.model.edgeIds.indexOf(id));
 }

@@ -61,6 +61,10 @@ export interface Inbox {
   success: number;
   /** The messages per second that run out of attempts. */
   exhausted: number;
+  /** The processing time of a message in the backlog, as a multiple of the mean. See `OwedCalls`. */
+  weight: number;
+  /** Whether the consumer's own capacity, and not a quota or an outage, limits its deliveries. */
+  isOwnLimit: boolean;
   /** The delivery rate that the consumer backs off to while deliveries fail. */
   readonly maxDeliveries: Damped;
 }
@@ -176,6 +180,8 @@ function inboxOf(
     failsSenders: logs.some(({ whenFull }) => whenFull === "refuse" || whenFull === "wait"),
     success: 1,
     exhausted: 0,
+    weight: 1,
+    isOwnLimit: true,
     maxDeliveries: new Damped(),
   };
 }

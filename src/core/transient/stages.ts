@@ -51,7 +51,6 @@ export function* stagesOf(
   effects: readonly TimedEffect[],
   fleets: readonly ScalingFleet[],
 ): Generator<Result<Stage, readonly Problem[]>> {
-  const wasSaturated = (node: string): boolean => rest.loads().some(({ id, saturated }) => id === node && saturated);
   const times = unique(effects.flatMap(({ atMs, forMs }) => [atMs, atMs + forMs])).sort((a, b) => a - b);
   for (const [index, endMs] of times.slice(1).entries()) {
     const startMs = times[index] ?? 0;
@@ -84,7 +83,7 @@ export function* stagesOf(
       const variant = isChanged ? withFailures(during.value, base.catalog, failures) : during.value;
       yield succeed({
         endMs: untilMs,
-        variant: settleCascade(variant, base.catalog, wasSaturated)?.variant ?? during.value,
+        variant: settleCascade(variant, base.catalog)?.variant ?? during.value,
         failovers: finished,
         undetected: undetected.map(([id, ms]) => [id, ms]),
         lost: lost.filter((each) => untilMs <= each.untilMs),

@@ -2,6 +2,15 @@ import { scaleAutoCounts } from "#src/core/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
+import {
+  isDown,
+  type JourneyOutcome,
+  outcomeOf,
+  sharesOf,
+  sumOutcomes,
+  throughputOf,
+} from "#src/core/engine/model/journey-outcome.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import { descending, mapValues, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -9,6 +18,7 @@ import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
+import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import {
   deployedBase,
   evaluateVariant,
@@ -17,9 +27,10 @@ import {
   variantOrProblems,
 } from "#src/core/what-if/variant.ts";
 import type { FluidNetwork } from "./fluid-network.ts";
+import { outcomesOf } from "./network-results.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
 import { type Stage, stagesOf, withTiming } from "./stages.ts";
-import { type Schedules, TimelineRun } from "./timeline-run.ts";
+import { type Schedules, TimelineRun, type TimelineStep } from "./timeline-run.ts";
 
 /** The instance counts of a component that scales. */
 interface FleetCounts {
@@ -35,6 +46,8 @@ interface FleetCounts {
 
 export interface TimedResult {
   readonly impact: TimedImpact;
+  readonly today: Variant;
+  /** The starting point: `today`, with its overloads fixed if the question is an outage. */
   readonly normal: Variant;
   /** The stage that does the most harm, as a steady state after scaling and failover. */
   readonly settled: Variant;
@@ -55,6 +68,17 @@ export interface TimedResult {
 /** A backlog that lasts longer counts as permanent. */
 const maxRecoveryMs = 1000 * dayMs;
 
+export function isOutage(effects: readonly ScenarioEffect[]): boolean {
+  return effects.length > 0 && effects.every(({ type }) => type === "down" || type === "partition");
+}
+
+function relievedVariant(today: Variant, { catalog }: VariantBase): Variant {
+  if (!today.loads().some(isOverloaded)) return today;
+  const analysis = relievedAnalysis(today.analysis, catalog, today.load);
+  const relieved = evaluateVariant(deployedBase(analysis, catalog), {}, today.load);
+  return { ...required(relieved, "relieved design"), design: today.design };
+}
+
 /** Follows the design from the start of the first effect until its backlogs are gone. */
 export function* timedImpact(
   base: VariantBase,
@@ -64,7 +88,8 @@ export function* timedImpact(
 ): Generator<Progress, Result<TimedResult, Problem>> {
   const compiled = variantOrProblems(base, {}, load);
   if (!compiled.ok) return firstOf(compiled.problem);
-  const normal = compiled.value;
+  const today = compiled.value;
+  const normal = isOutage(effects) ? relievedVariant(today, base) : today;
   const deployed = deployedBase(normal.analysis, base.catalog);
   const timed = withTiming(effects);
   const scaling = scaleAutoCounts(normal.compiled.state, base.catalog, timed, load);
@@ -90,7 +115,8 @@ export function* timedImpact(
   }
   const { atMs: durationMs } = run;
   const atEnd = { ...run.totals };
-  let { requests } = atEnd;
+  const stepsAtEnd = run.steps.length;
+  let stepsWithErrors = stepsAtEnd;
   // The last messages that failed return only after their redelivery delay.
   const failing = run.network.inboxes.filter(
     ({ queue, success }) =>
@@ -102,7 +128,7 @@ export function* timedImpact(
   if (!run.isRecovered)
     for (const _ of run.runStage({ variant: rest, endMs: durationMs + maxRecoveryMs }, true)) {
       const offered = sum(run.network.offered);
-      if ((run.points.at(-1)?.failedPerSecond ?? 0) > 0.01 * offered) requests = run.totals.requests;
+      if ((run.points.at(-1)?.failedPerSecond ?? 0) > 0.01 * offered) stepsWithErrors = run.steps.length;
       if (run.isRecovered) break;
       yield progress();
     }
@@ -118,12 +144,24 @@ export function* timedImpact(
   const { isRecovered } = run;
   const { failed, lostMessages, deadLetters, extraCost } = isRecovered ? run.totals : atEnd;
   const timeline = run.points.filter(({ atMs }) => isRecovered || atMs <= durationMs);
-  const journeys = normal.compiled.model.journeyIds.map((id, index) => ({
-    id,
-    requests: Math.round((isRecovered ? requests : atEnd.requests)[index] ?? 0),
-    failedRequests: Math.round(failed[index] ?? 0),
-    ...latencyOf(worst.network, index, durationMs, run.log.p99WaitMsOf(index)),
-  }));
+  const steps = isRecovered ? run.steps : run.steps.slice(0, stepsAtEnd);
+  const period = steps.slice(0, stepsWithErrors);
+  const usualOutcomes = outcomesOf(normalNetwork);
+  const journeys = normal.compiled.model.journeyIds.map((id, index): TimedJourney => {
+    const steady = required(normal.solution().journeys[index], "journey result").outcome;
+    const own = usualOutcomes[index] ?? steady;
+    // Both sides of a change must come from one model, or it could read as an improvement.
+    const before = failsDifferently(steady, own) ? own : steady;
+    return {
+      id,
+      requests: Math.round(countOf(period, index, offeredOf)),
+      failedRequests: Math.round(failed[index] ?? 0),
+      slowRequests: Math.round(countOf(steps, index, ({ slowPerSecond }) => slowPerSecond)),
+      before,
+      after: period.length === 0 ? before : meanOutcome(period, index),
+      ...latencyOf(worst.network, index, durationMs, run.log.p99WaitMsOf(index)),
+    };
+  });
   const backlogs = [...run.backlogs].map(([key, { node, broker, peak, emptyAtMs }]) => ({
     node,
     ...(broker !== undefined && { broker }),
@@ -135,6 +173,10 @@ export function* timedImpact(
     durationMs,
     requests: sumBy(journeys, ({ requests }) => requests),
     failedRequests: sumBy(journeys, ({ failedRequests }) => failedRequests),
+    slowRequests: sumBy(journeys, ({ slowRequests }) => slowRequests),
+    before: sumOutcomes(journeys.map(({ before }) => before)),
+    after: sumOutcomes(journeys.map(({ after }) => after)),
+    ...(normal !== today && { isRelieved: true }),
     peakBacklog: Math.round(maxOf(timeline, ({ backlog }) => backlog, 0)),
     recoveryMs: isRecovered ? maxOf(backlogs, ({ recoveryMs }) => recoveryMs ?? 0, run.atMs - durationMs) : null,
     extraCost: Math.max(0, extraCost),
@@ -150,6 +192,7 @@ export function* timedImpact(
   const lost = new Map(stages.flatMap((stage) => stage.lost ?? []).map(({ node, count }) => [node, count]));
   return succeed({
     impact,
+    today,
     normal,
     settled,
     log: run.log,
@@ -169,17 +212,40 @@ export function* timedImpact(
   });
 }
 
+/** The timeline ends a long wait, so a fallback can serve the request. In a steady state, the wait never ends. */
+export function failsDifferently(steady: JourneyOutcome, timed: JourneyOutcome): boolean {
+  return Math.abs(sharesOf(steady).failed - sharesOf(timed).failed) > 0.01;
+}
+
+const offeredOf = (outcome: JourneyOutcome): number => throughputOf(outcome) + outcome.failedPerSecond;
+
+function countOf(steps: readonly TimelineStep[], journey: number, rateOf: (outcome: JourneyOutcome) => number): number {
+  return sumBy(steps, ({ seconds, outcomes }) => seconds * rateOf(required(outcomes[journey], "journey outcome")));
+}
+
+function meanOutcome(steps: readonly TimelineStep[], journey: number): JourneyOutcome {
+  const requests = countOf(steps, journey, offeredOf);
+  const fractionOf = (rate: keyof JourneyOutcome): number =>
+    countOf(steps, journey, (outcome) => outcome[rate] ?? 0) / (requests || 1);
+  return outcomeOf(requests / sumBy(steps, ({ seconds }) => seconds), {
+    ok: fractionOf("okPerSecond"),
+    slow: fractionOf("slowPerSecond"),
+    filtered: fractionOf("filteredPerSecond"),
+  });
+}
+
 function firstOf([problem]: readonly Problem[]): Result<never, Problem> {
   return fail(required(problem, "error of an invalid design"));
 }
 
 /** Uses the solver's latency, unless more than 1% of the journey's requests wait in a backlog. */
 function latencyOf(
-  { variant, timings, pools }: FluidNetwork,
+  network: FluidNetwork,
   journey: number,
   durationMs: number,
   p99WaitMs: number,
 ): Pick<TimedJourney, "isDown" | "p99Ms"> {
+  const { variant, timings, pools } = network;
   const routine = variant.compiled.model.journeys[journey]?.routine ?? -1;
   const { success = 0, baseMs = 0, waitMs = 0, waitMs2 = 0 } = timings[routine] ?? {};
   const distribution = variant.solution().routines[routine]?.distribution;
@@ -191,7 +257,8 @@ function latencyOf(
   const steadyMs = distribution ? quantile(distribution, 0.99) : waitMs < 1 ? Math.max(0, ...walksMs) : 0;
   const p99Ms = Math.max(steadyMs, baseMs + p99WaitMs, baseMs + (waitMs ** 2 > 0.01 * waitMs2 ? waitMs2 / waitMs : 0));
   const { down, cutEdges, errorRatio } = variant.compiled.state;
-  const isDown = success < 0.01 && down.size + cutEdges.size + errorRatio.size > 0;
+  const outcome = required(outcomesOf(network)[journey], "journey outcome");
+  const hasFailure = down.size + cutEdges.size + errorRatio.size > 0;
   const isTimeout = success < 0.01 || p99Ms - Math.max(steadyMs, baseMs) >= 0.99 * maxRequestWaitMs;
-  return { isDown, p99Ms: isTimeout ? null : p99Ms };
+  return { isDown: hasFailure && isDown(outcome), p99Ms: isTimeout ? null : p99Ms };
 }

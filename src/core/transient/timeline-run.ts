@@ -1,11 +1,20 @@
 import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
+import {
+  backlogByBroker,
+  type ConsumerGroup,
+  consumerGroupsOf,
+  type QueuedWork,
+  totalBacklog,
+} from "#src/core/compile/simulation/total-backlog.ts";
+import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { addTo, appendTo, ascending, getOrCreate, keyBy, minOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, getOrCreate, keyBy, minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
 import { FluidNetwork } from "./fluid-network.ts";
 import type { Growth } from "./fluid-queue.ts";
+import { failedRatesOf, outcomesOf } from "./network-results.ts";
 import { RequestLog } from "./request-log.ts";
 import { extraCostRate } from "./running-cost.ts";
 import { type ScalingFleet, steadyCountOf } from "./scaling-fleet.ts";
@@ -27,17 +36,25 @@ interface BacklogRecord {
   emptyAtMs: number | null;
 }
 
+export interface TimelineStep {
+  readonly seconds: number;
+  /** By journey. */
+  readonly outcomes: readonly JourneyOutcome[];
+}
+
 export type Schedules = ReadonlyMap<string, ScalingFleet["starting"]>;
 
 /** Steps a design through its stages, and adds up what differs from normal operation. */
 export class TimelineRun {
   atMs = 0;
   network: FluidNetwork;
-  readonly totals = { requests: [] as number[], failed: [] as number[], lostMessages: 0, deadLetters: 0, extraCost: 0 };
+  readonly totals = { failed: [] as number[], lostMessages: 0, deadLetters: 0, extraCost: 0 };
   readonly points: TimedImpact["timeline"][number][] = [{ atMs: 0, backlog: 0, failedPerSecond: 0 }];
+  readonly steps: TimelineStep[] = [];
+  readonly #consumerGroups: ReadonlyMap<string, ConsumerGroup>;
   /** By queue key. */
   readonly backlogs = new Map<string, BacklogRecord>();
-  /** The most messages that each broker has at one time, over all its consumers. */
+  /** The most messages that each broker has at one time. */
   readonly brokerPeaks = new Map<string, number>();
   readonly scaled = new Map<string, TimedImpact["scaled"][number]>();
   /** Each fleet's instance count during the last step. */
@@ -52,12 +69,13 @@ export class TimelineRun {
   readonly #fleets: ReadonlyMap<string, ScalingFleet>;
   readonly #usualFailed: readonly number[];
   readonly #usualQueues = new Map<string, { length: number; growth: number; rejected: number; rate: number }>();
-  readonly #costRate: (now: FluidNetwork) => number;
+  readonly #costRate: (stage: Variant) => number;
   /** The steps in which each consumer's messages arrived. */
   readonly #arrivals = new Map<string, { fromMs: number; toMs: number; perMs: number }[]>();
 
   constructor(normal: Variant, fleets: readonly ScalingFleet[], known?: Schedules) {
     this.#known = known;
+    this.#consumerGroups = consumerGroupsOf(normal.compiled);
     this.#fleets = keyBy(fleets, (fleet) => fleet.node);
     this.network = this.#normal = new FluidNetwork(normal);
     for (const seconds of warmUpSeconds) {
@@ -76,19 +94,15 @@ export class TimelineRun {
       }
     }
     for (const queue of this.network.queues) queue.trimTo(this.#usualQueues.get(queue.settings.key)?.length ?? 0);
-    this.#usualFailed = this.network.failedRates();
-    this.#costRate = extraCostRate(this.network, fleets);
+    this.#usualFailed = failedRatesOf(this.network);
+    this.#costRate = extraCostRate(normal, fleets);
     this.#scale(Number.NEGATIVE_INFINITY);
   }
 
-  /** Without any effects: the error rate, and the nodes whose backlog grows. */
-  get usual(): { readonly errorRate: number; readonly growing: readonly string[] } {
-    const { offered, queues } = this.#normal;
-    const errorRate = sum(this.#usualFailed) / (sum(offered) || 1);
-    return {
-      errorRate: errorRate < 1e-4 ? 0 : errorRate,
-      growing: queues.flatMap(({ settings: { key, node } }) => (this.#usualQueues.get(key)?.growth ? node : [])),
-    };
+  /** Without any effects: the nodes whose backlog grows. */
+  get usual(): { readonly growing: readonly string[] } {
+    const growing = this.#normal.queues.filter(({ settings }) => this.#usualQueues.get(settings.key)?.growth);
+    return { growing: growing.map(({ settings }) => settings.node) };
   }
 
   get isRecovered(): boolean {
@@ -113,7 +127,7 @@ export class TimelineRun {
       for (const { queue, scalesWith, station } of network.pools)
         if (station.dispatch === "shared-queue") queue.growth = this.#growthOf(scalesWith ?? "", toMs);
       network.solve(seconds, (node) => this.#readyOf(node));
-      const now = network.failedRates();
+      const now = failedRatesOf(network);
       const isAbrupt = failed.some(
         (rate, index) => Math.abs((now[index] ?? 0) - rate) > maxErrorRateChange * (network.offered[index] ?? 0),
       );
@@ -122,13 +136,13 @@ export class TimelineRun {
         continue;
       }
       failed = now;
-      const untilEmptyMs = 1000 * network.commit(seconds);
+      const untilChangeMs = 1000 * network.commit(seconds);
       stepMs = 2 * Math.max(toMs - this.atMs, toMs === changeMs ? stepMs / 2 : 0);
       // Waits peak before new instances arrive, and a long step would miss that.
       for (const { growth, waitMs } of network.queues)
         if (waitMs > 0 && growth.some(({ seconds }) => 1000 * seconds < 2 * waitMs + stepMs))
           stepMs = clamp(waitMs / 4, 5000, stepMs);
-      if (untilEmptyMs < 1.5 * stepMs) stepMs = untilEmptyMs;
+      if (untilChangeMs < 1.5 * stepMs) stepMs = untilChangeMs;
       if (!isRecovery) this.log.add(network, seconds);
       for (const fleet of this.#fleets.values()) this.serving.set(fleet.node, this.#servingCount(fleet));
       this.#record(toMs, failed);
@@ -182,23 +196,22 @@ export class TimelineRun {
     const seconds = (toMs - fromMs) / 1000;
     this.atMs = toMs;
     this.#scale(fromMs);
-    totals.extraCost += seconds * this.#costRate(network);
+    totals.extraCost += seconds * this.#costRate(network.variant);
+    this.steps.push({ seconds, outcomes: outcomesOf(network) });
     const added = failed.map((rate, index) => {
       const multiple = (network.offered[index] ?? 0) / (this.#normal.offered[index] || 1);
       return excessOf(rate, multiple * (this.#usualFailed[index] ?? 0));
     });
     totals.failed = added.map((rate, index) => (totals.failed[index] ?? 0) + seconds * rate);
-    totals.requests = network.offered.map((rate, index) => (totals.requests[index] ?? 0) + seconds * rate);
     totals.lostMessages += sumBy(network.inboxes, (inbox) => this.#lostFrom(inbox, fromMs));
     const multiple = sum(network.offered) / (sum(this.#normal.offered) || 1);
     totals.lostMessages += seconds * excessOf(network.droppedRate(), multiple * this.#normal.droppedRate());
     totals.deadLetters +=
       seconds * excessOf(network.exhaustedRate(false), multiple * this.#normal.exhaustedRate(false));
     for (const node of nodesNearCollapse(network)) this.mayCollapse.add(node);
-    let backlog = 0;
-    const byBroker = new Map<string, number>();
+    const queued: QueuedWork[] = [];
     for (const record of this.backlogs.values()) record.emptyAtMs ??= toMs;
-    for (const { settings, length, expiring, arrivals } of network.queues) {
+    for (const { settings, length, expiring, displaced, arrivals } of network.queues) {
       const { key, node, broker, entrySize } = settings;
       const { length: usual = 0, growth = 0, rate = 0 } = this.#usualQueues.get(key) ?? {};
       const isAbove = entrySize * (length - 1.02 * (usual + (growth * toMs) / 1000)) >= 0.5;
@@ -206,15 +219,17 @@ export class TimelineRun {
       const isStuck = growth > 0 && (this.backlogs.has(key) || (entrySize > 0 && isMoreLoad(arrivals.value, rate)));
       if (!isAbove && !isStuck) continue;
       const record = getOrCreate(this.backlogs, key, () => ({ node, broker, peak: 0, latest: 0, emptyAtMs: null }));
-      const count = entrySize * (length + expiring);
+      const count = entrySize * (length + expiring + displaced);
       record.peak = Math.max(record.peak, count);
       record.latest = count;
       record.emptyAtMs = null;
-      backlog += count;
-      if (broker !== undefined) addTo(byBroker, broker, count);
+      // A broker that limits its delivery rate keeps those messages itself.
+      const group = broker === node ? { broker, id: -1 } : this.#consumerGroups.get(node);
+      queued.push({ count, group: broker === undefined ? undefined : group });
     }
-    for (const [id, count] of byBroker) this.brokerPeaks.set(id, Math.max(count, this.brokerPeaks.get(id) ?? 0));
-    this.points.push({ atMs: toMs, backlog, failedPerSecond: sum(added) });
+    for (const [id, count] of backlogByBroker(queued))
+      this.brokerPeaks.set(id, Math.max(count, this.brokerPeaks.get(id) ?? 0));
+    this.points.push({ atMs: toMs, backlog: totalBacklog(queued), failedPerSecond: sum(added) });
   }
 
   /** Returns the messages that overflowed or expired in the step. A broker keeps only those within its retention. */

@@ -6,6 +6,7 @@ import { availableCacheMetrics, cacheMetrics } from "#src/core/metrics/definitio
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
+import { busyFraction } from "#src/core/metrics/simulation/live-state.ts";
 import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -32,8 +33,14 @@ export function NodeMetricsGroup({ node }: NodeMetricsGroupProps): JSX.Element |
   if (summary === null) return null;
   return (
     <InspectorGroup title="Metrics" summary={live === undefined ? summary : summarizeLive(live)}>
-      <NodeMetrics node={node} />
-      {replicasPerShardOf(node.settings) > 0 ? <NodeMetrics node={replicaSetNode(node)} title="Replicas" /> : null}
+      {replicasPerShardOf(node.settings) > 0 ? (
+        <>
+          <NodeMetrics node={node} title="Primary only" />
+          <NodeMetrics node={replicaSetNode(node)} title="Replicas only, including replicated writes" />
+        </>
+      ) : (
+        <NodeMetrics node={node} />
+      )}
       <ShardTable node={node} />
       <CacheMetricsSection node={node} />
     </InspectorGroup>
@@ -45,7 +52,7 @@ function summarizeMetrics({ report, design }: SessionState, id: string): string 
   const row = findById(withReplicaLoads(report?.nodes.filter((each) => each.id.startsWith(id)) ?? []), id);
   if (row === undefined) return null;
   if (!hasTraffic(design)) return "No traffic yet";
-  if (row.capacityPerSecond === null) return formatRateOf(row.arrivalsPerSecond);
+  if (row.capacityPerSecond === null) return formatRateOf(row.demandPerSecond);
   const latency =
     row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}`;
   return `${capitalize(describeUtilization(design, row))}${latency}`;
@@ -53,7 +60,8 @@ function summarizeMetrics({ report, design }: SessionState, id: string): string 
 
 function summarizeLive({ isDown, arrivalsPerSecond, offeredUtilization }: LiveNode): string {
   if (isDown) return "Simulated: down";
-  const utilization = offeredUtilization === null ? "" : `${formatUtilization(offeredUtilization)} utilization, `;
+  const utilization =
+    offeredUtilization === null ? "" : `${formatUtilization(busyFraction({ offeredUtilization }))} busy, `;
   return `Simulated: ${utilization}${formatRateOf(arrivalsPerSecond)}`;
 }
 

@@ -1,5 +1,6 @@
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { ExpectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import { endEffectsAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -22,6 +23,8 @@ export interface SimulationConfig extends Omit<SimulationRequest, "design" | "wh
   readonly scenarioId?: string;
   /** The expected time to recover, which a restart also has to show. */
   readonly recoveryMs?: number;
+  /** Set if the run plays a what-if answer. */
+  readonly expected?: ExpectedRun | undefined;
 }
 
 export interface SimulationRun extends SimulationProgress {

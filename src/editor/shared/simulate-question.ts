@@ -4,6 +4,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { questionOf, questionTitle, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
@@ -50,8 +51,7 @@ export async function simulateQuestion(session: Session): Promise<void> {
     );
   }
   const { effects } = question;
-  // In a simulation, an effect without a duration never ends.
-  const recoveryMs = effects.every(({ forMs }) => forMs !== undefined) ? (answer?.impact?.recoveryMs ?? 0) : 0;
-  if (saved && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, recoveryMs);
-  else simulate(session, effects, { recoveryMs, ...(saved && { title: savedQuestionTitle(design, saved) }) });
+  const expected = answer?.impact && expectedRun(effects, answer.impact);
+  if (saved && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, expected);
+  else simulate(session, effects, { expected, ...(saved && { title: savedQuestionTitle(design, saved) }) });
 }

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { ExpectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover.ts";
 import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
@@ -22,6 +23,7 @@ export interface SimulateOptions {
   readonly scenarioId?: string;
   /** The expected time to recover, which the run is extended to show. Defaults to the failover time. */
   readonly recoveryMs?: number;
+  readonly expected?: ExpectedRun | undefined;
   readonly speed?: SimulationSpeed;
 }
 
@@ -31,7 +33,7 @@ export interface SimulateOptions {
 export function simulate(
   session: Session,
   effects: readonly ScenarioEffect[] = [],
-  { recoveryMs = 0, speed = 1, ...labels }: SimulateOptions = {},
+  { expected, recoveryMs = expected?.recoveryMs ?? 0, speed = 1, ...labels }: SimulateOptions = {},
 ): void {
   const { design, report, load } = session.getState();
   const blocker = uiStore(session).get(simulationBlockerSlice);
@@ -45,7 +47,7 @@ export function simulate(
   }
   const failoverMs = longestFailoverMs(labels.fixedDesign ?? design, catalog, effects);
   const schedule = schedulePlayback(effects, totalArrivalRate(design, report), recoveryMs || failoverMs);
-  play(session, { ...labels, ...schedule, recoveryMs, load, speed });
+  play(session, { ...labels, ...schedule, expected, recoveryMs, load, speed });
 }
 
 /** Asks for a rate, and calls `start` once it's analyzed. Leaving the client without a rate cancels the request. */
@@ -62,14 +64,14 @@ function afterFirstRate(session: Session, start: () => void): void {
 }
 
 /** Plays a saved scenario, in which an effect without a start time begins with the run. */
-export function simulateScenario(session: Session, id: string, recoveryMs = 0): void {
+export function simulateScenario(session: Session, id: string, expected?: ExpectedRun): void {
   const design = session.getDesign();
   const scenario = design.scenarios.get(id);
   const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
   const problem = scenario && checkSavedQuestion(design, catalog, scenario);
   if (problem) session.notify("problem", problem.message);
   else if (scenario !== undefined)
-    simulate(session, effects, { title: savedQuestionTitle(design, scenario), scenarioId: id, recoveryMs });
+    simulate(session, effects, { title: savedQuestionTitle(design, scenario), scenarioId: id, expected });
 }
 
 /** Adds a failure at the playhead. */
@@ -108,6 +110,7 @@ function changeAtPlayhead(
   }
   play(session, {
     ...config,
+    expected: config.expected && { ...config.expected, isOutdated: true },
     effects: changeEffects(run.effects, atSeconds * 1000),
     seconds: Math.max(config.seconds, atSeconds + addedPoints * pointSeconds),
     speed: selectedSpeed,

@@ -107,10 +107,10 @@ export function playbackCommands(session: Session): Playback {
   function moveTo(atMs: number, changes: Partial<PlaybackState> = {}): void {
     const run = displayedRun();
     if (run === null) return;
-    const { design, report } = session.getState();
-    const context = { edges: design.edges, analyzedBottleneck: report === null ? null : bottleneckOf(report) };
+    const { report } = session.getState();
+    const bottleneck = report === null ? null : bottleneckOf(report);
     const previous = getState().live ?? undefined;
-    const live = run.points.length === 0 ? null : liveStateAt(run.points, run.eventLog, atMs, previous, context);
+    const live = run.points.length === 0 ? null : liveStateAt(run.points, run.eventLog, atMs, previous, bottleneck);
     setState({ ...changes, atMs, live });
   }
 

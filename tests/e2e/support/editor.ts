@@ -44,8 +44,10 @@ export async function utilization(page: Page, name: string): Promise<number> {
     const labelId = element.getAttribute("aria-labelledby");
     return labelId === null ? "" : document.getElementById(labelId)?.textContent;
   });
-  // A what-if answer labels the card "171% util".
-  const percent = /(?<=utilization )[\d.,]+(?=%)|[\d.,]+(?=% util\b)/u.exec(accessibleName ?? "")?.[0];
+  // A what-if answer labels the card "171% of capacity" or "40% busy".
+  const percent = /(?<=utilization )[\d.,]+(?=%)|[\d.,]+(?=% (?:util|busy|of capacity)\b)/u.exec(
+    accessibleName ?? "",
+  )?.[0];
   return Number(percent?.replaceAll(",", "") ?? Number.NaN);
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { timedCauses } from "#src/core/advice/questions/timed-causes.ts";
+import { mainCause } from "#src/core/advice/questions/timed-causes.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -49,7 +49,7 @@ describe.each(designs)("in $id, the first cause fails at least as many requests 
       return expect(listOutages(state.analysis).filter(({ scope }) => scope === "zone")).toEqual([]);
     const effects = [down(zone)];
     const timed = follow(state, effects);
-    const [cause = ""] = timedCauses(state, effects, timed);
+    const cause = present(mainCause(state, effects, timed));
     const stopped = [...timed.settled.compiled.state.down].filter((id) => design.nodes.has(id));
     const first = stopped.find((id) => cause.split(/, | and | is | are /)[0] === nodeName(design, id));
     if (first !== undefined) return expectWorst(state, down(first), stopped.map(down));
@@ -63,16 +63,15 @@ describe.each(designs)("in $id, the first cause fails at least as many requests 
   it.each(range(bySize({ small: 1, full: 4 })))("in combined failure %i", (seed) => {
     const state = solve(open(), load);
     const random = seededRandom(seed + 1);
-    const ids = state.report.nodes.flatMap(({ id, arrivalsPerSecond, capacityPerSecond }) =>
-      arrivalsPerSecond > 0 && capacityPerSecond !== null && state.design.nodes.has(id) ? id : [],
+    const ids = state.report.nodes.flatMap(({ id, demandPerSecond, capacityPerSecond }) =>
+      demandPerSecond > 0 && capacityPerSecond !== null && state.design.nodes.has(id) ? id : [],
     );
     const effects = range(3).map((index): ScenarioEffect => {
       const effect = down(present(ids.splice(random.below(ids.length), 1)[0]));
       return index === 1 ? { ...effect, type: "errors", amount: 0.3 } : effect;
     });
-    const [first] = timedCauses(state, effects, follow(state, effects)).flatMap(
-      (cause) => effects.find((effect) => describeEffect(state.design, effect) === cause) ?? [],
-    );
+    const cause = present(mainCause(state, effects, follow(state, effects)));
+    const first = effects.find((effect) => cause.startsWith(describeEffect(state.design, effect)));
     expectWorst(state, present(first), effects);
   });
 });
@@ -83,7 +82,7 @@ it("blames a zone outage on a cache with no fallback, and gives brief errors one
   if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
   const state = solve(opened.value);
   const effects = [down("zone:1")];
-  expect(timedCauses(state, effects, follow(state, effects))[0]).toMatch(/^Session Redis, Dedupe Redis, .* are down$/);
+  expect(mainCause(state, effects, follow(state, effects))).toMatch(/^Session Redis, Dedupe Redis, .* are down$/);
   const table = whatIf(state.analysis, catalog, {
     load: 1,
     among: ({ target, isLeast }) => isLeast && /^(Zone [12]|Billing DB)$/.test(nodeName(state.design, target)),

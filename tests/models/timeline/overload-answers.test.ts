@@ -1,10 +1,15 @@
 import { expect, test } from "vitest";
 import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { describeDifferences, expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
+import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
+import { whatIf } from "#src/core/what-if/what-if.ts";
 import { solve } from "../../support/solved-state.ts";
-import { type DesignText, designOf } from "../design-reports.ts";
-import { pipeline, serves, spike } from "./timeline-designs.ts";
+import { type DesignText, designOf, present } from "../design-reports.ts";
+import { oneService, pipeline, serves, spike, timed } from "./timeline-designs.ts";
 
 function answerOf(text: DesignText, effect: ScenarioEffect) {
   const answer = runToEnd(answerQuestion(solve(designOf(text)), { type: "failure", effects: [effect] }));
@@ -35,7 +40,7 @@ const withSearch = (capacity: number): DesignText => ({
 test("the p99 row shows the journey whose slow requests time out, although its successes get faster", () => {
   expect(answerOf(withSearch(40), spike(3, 36_000)).rows[0]).toMatchObject({
     subject: "Browse",
-    whatIf: { text: expect.stringContaining("(20% fail)"), change: "worse" },
+    whatIf: { text: expect.stringContaining("(excludes errors)"), change: "worse" },
   });
 });
 
@@ -59,3 +64,72 @@ test("a growing backlog isn't shown as 0 if the question doesn't add to it", () 
   expect(rows.find(({ label }) => label === "Peak backlog")?.whatIf.text).toBe("Growing");
   expect(outcome).toBe("warning");
 });
+
+test.each([
+  ["has spare capacity", 40, []],
+  ["is overloaded", 20, [asIfFixedNote]],
+])("an outage's lead quotes the outage table, and its rows only count, if the design %s", (_, capacity, note) => {
+  const text = oneService(serves(capacity, { instances: 3 }));
+  const { design, analysis, catalog } = solve(designOf(text));
+  const [row] = whatIf(analysis, catalog, { load: 1, among: ({ scope }) => scope === "instance" }).consequences;
+  const { result, rows, notes, impact } = answerOf(text, { type: "down", target: "api", amount: 1, forMs: 600_000 });
+  expect(result.toLowerCase()).toBe(describeOutageImpact(design, present(row)));
+  expect(JSON.stringify(rows)).not.toContain("%");
+  expect(notes.filter((each) => each === asIfFixedNote)).toEqual(note);
+  expect(impact?.before.okPerSecond).toBe(100);
+});
+
+test("a spike on an overloaded design gives totals before and after", () => {
+  const { result } = answerOf({ ...oneService(), ratePerSecond: 250 }, spike(2, 7200));
+  expect(result).toBe("60% of requests fail and 40% are slow (normally, 20% fail)");
+});
+
+test("a card behind an overloaded consumer shows only the traffic that gets through", () => {
+  const { marks } = answerOf(
+    pipeline(serves(200, { holdsWorkerWhileWaiting: false }), {}, serves(1000)),
+    spike(8, 600),
+  );
+  expect(marks.at(-1)).toMatchObject({ node: "backend", label: "20% busy" });
+});
+
+test.each([
+  ["stream", 6000],
+  ["queue", 3000 + 3000],
+])("a %s with two stopped consumers holds each message once", (kind, messages) => {
+  const design = designOf({
+    operation: "write",
+    nodes: [
+      ["client", "client"],
+      ["broker", kind],
+      ["a", "worker", serves(500)],
+      ["b", "worker", serves(500)],
+    ],
+    edges: [
+      ["client", "broker"],
+      ["broker", "a"],
+      ["broker", "b"],
+    ],
+  });
+  const { impact, brokerPeaks } = timed(
+    design,
+    ["a", "b"].map((target) => ({ type: "down", target, forMs: 60_000 })),
+  );
+  expect(impact.peakBacklog).toBe(messages);
+  expect(brokerPeaks.get("broker")).toBeCloseTo(messages, 0);
+});
+
+test.each([
+  [30, []],
+  [600, ["Recovery takes 60 min. This run stops after the first 30 s of it."]],
+])(
+  "the simulation of a %d s spike charts its backlog, and shows the recovery or says that it doesn't",
+  (seconds, notes) => {
+    const text = pipeline(serves(200));
+    const [journey = ""] = designOf(text).journeys.keys();
+    const effects = [{ ...spike(8, seconds), journey }];
+    const expected = expectedRun(effects, timed(designOf(text), effects).impact);
+    expect(expected).toMatchObject({ journey, backlogNode: "worker" });
+    const differences = describeDifferences(expected, schedulePlayback(effects, 300, present(expected.recoveryMs)));
+    expect(differences.map((each) => each.replaceAll("\u00a0", " "))).toEqual(notes);
+  },
+);

@@ -4,29 +4,27 @@ import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { designOutcome } from "#src/core/results/design-outcome.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { effectDurationMs } from "#src/core/transient/stages.ts";
-import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
-import { descending, excluding, maxOf, unique } from "#src/core/util/collections.ts";
+import { effectDurationMs, withTiming } from "#src/core/transient/stages.ts";
+import { failsDifferently, isOutage, type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
+import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
+import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { assessOutage } from "#src/core/what-if/assess-outage.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { describeEffect } from "#src/core/what-if/format-effect.ts";
-import { describeDataLoss, describeFallbacks } from "#src/core/what-if/format-what-if.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
+import { describeDataLoss, describeFallbacks, describeZoneLosses } from "#src/core/what-if/format-what-if.ts";
 import { withWarmUp } from "#src/core/what-if/saved-questions.ts";
-import { timedCauses } from "./timed-causes.ts";
+import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { timedFixes } from "./timed-fixes.ts";
+import { timedLead } from "./timed-lead.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
-import { failedFraction, formatErrorRate, mostSlowed, timedRows, totalErrorRate } from "./timed-rows.ts";
+import { alreadyFails, failedShareOf, timedRows } from "./timed-rows.ts";
 import { rememberAnswer } from "./worsened-answers.ts";
 
 type TimedQuestion = Extract<WhatIfQuestion, { readonly effects: unknown }>;
@@ -46,25 +44,32 @@ export function* answerTimed(state: SolvedState, question: TimedQuestion): Answe
   }
 }
 
-function* buildAnswer(state: SolvedState, question: TimedQuestion): Answering {
-  const { design, analysis, catalog, report } = state;
+function* buildAnswer(today: SolvedState, question: TimedQuestion): Answering {
+  const { design, analysis, catalog, report } = today;
   const effects = question.effects.map((effect) => withWarmUp(() => report, effect));
-  const timed = yield* timedImpact(state, effects, report.load);
+  const timed = yield* timedImpact(today, effects, report.load);
   if (!timed.ok) return timed;
   const result = timed.value;
-  rememberAnswer(state, question.effects, result);
-  const { fixes, fixed, notes } = yield* timedFixes(state, effects, result);
+  rememberAnswer(today, question.effects, result);
+  const { normal, impact } = result;
+  const state = impact.isRelieved ? { ...today, analysis: normal.analysis, report: normal.report() } : today;
+  // A fix that's sized from assumed capacity would be too small for the real design.
+  const assumed = impact.isRelieved
+    ? report.nodes.filter((node) => isOverloaded(node) && itemById(overloadedBy(result), node.id))
+    : [];
+  const advice = `Scale ${formatShortList(nodeNames(design, idsOf(assumed)))} for normal traffic first, and then ask again.`;
+  const { fixes, fixed, notes } =
+    assumed.length > 0 ? { fixes: [], fixed: undefined, notes: [advice] } : yield* timedFixes(state, effects, result);
   const failures = effects.filter(({ type }) => type !== "traffic");
-  const [{ type, amount, target = "" } = {}, another] = failures;
-  const scope = type === "down" && amount === 1 && another === undefined ? "instance" : "scenario";
-  const outage = { scope, target, effects: failures, isLeast: false, repairMs: null } as const;
-  const steady =
-    type && assessOutage(computeBaseline(analysis, catalog, report.load, report), outage, { mergesFailovers: true });
+  const steady = failures.length > 0 ? assessEffects(analysis, catalog, failures, report.load) : null;
+  // The outage table applies all effects at once.
+  const isOneOutage = isOutage(effects) && withTiming(effects).every(({ forMs }) => forMs === impact.durationMs);
+  const outage = isOneOutage && impact.durationMs > 0 ? steady : null;
   const fallbacks = steady ? describeFallbacks(design, { ...steady, dropped: [] }) : [];
   return succeed({
     question,
-    ...sentenceOf(state, effects, result, fallbacks.length > 0),
-    rows: timedRows(state, result, fixed),
+    ...timedLead(state, effects, result, { outage, hasFallbacks: fallbacks.length > 0 }),
+    rows: timedRows(state, result, outage !== null, fixed),
     marks: timedMarks(result, targetLabels(design, effects)),
     fixes,
     lists: [
@@ -73,11 +78,13 @@ function* buildAnswer(state: SolvedState, question: TimedQuestion): Answering {
         "Lost messages",
         steady?.dropped.map(({ node }) => `No broker keeps the failed async calls to ${nodeName(design, node)}.`) ?? [],
       ),
+      ...list("Zone", steady ? describeZoneLosses(design, steady) : []),
       ...list("Fallbacks", fallbacks),
-      ...listsOf(design, result),
+      ...listsOf(design, result, outage !== null),
+      ...list("Recovery time objective", describeRecoveryObjective(design, outage?.meetsRecoveryTime ?? null)),
     ],
-    notes: [...notes, ...notesOf(state, effects, result)],
-    impact: result.impact,
+    notes: [...(impact.isRelieved ? [asIfFixedNote] : []), ...notes, ...notesOf(state, effects, result)],
+    impact,
     ...(fixed && { impactWithFixes: fixed.impact }),
   });
 }
@@ -99,80 +106,13 @@ function targetLabels(design: Design, effects: readonly ScenarioEffect[]): Reado
   );
 }
 
-function sentenceOf(
-  state: SolvedState,
-  effects: readonly ScenarioEffect[],
-  timed: TimedResult,
-  hasFallbacks: boolean,
-): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
-  const { design } = state;
-  const { impact, usual } = timed;
-  const { recoveryMs, peakBacklog, lostMessages, deadLetters, mayCollapse, journeys } = impact;
-  const more = usual.errorRate >= minErrorRate ? " more" : "";
-  const errors = errorsOf(design, timed, more);
-  const slowdown = slowdownOf(state, timed);
-  const others = [
-    deadLetters > 1 && `about ${count(deadLetters)} messages are dead-lettered`,
-    errors === null && (slowdown ?? (peakBacklog > 0 && `the backlog reaches ${count(peakBacklog)}`)),
-    errors === null && hasFallbacks && "some calls fall back",
-    lostMessages > 1 && `${count(lostMessages)} messages are lost`,
-    recoveryMs === null
-      ? "the backlog never drains"
-      : recoveryMs >= Math.max(1000, 0.01 * impact.durationMs) && `recovery takes ${duration(recoveryMs)}`,
-    mayCollapse.length > 0 && `${formatShortList(nodeNames(design, mayCollapse))} may collapse`,
-  ].filter((clause) => clause !== false);
-  const failures = effects.filter(({ type }) => type !== "traffic").map((effect) => describeEffect(design, effect));
-  const [none, near] = impact.failedRequests > 1 ? ["Almost no", "near"] : ["No", "at"];
-  const unchanged =
-    more === "" ? `${none} requests fail` : `The error rate stays ${near} ${formatErrorRate(usual.errorRate)}`;
-  if (errors === null && others.length === 0) {
-    const isBehind = usual.growing.length > 0;
-    const backlog = isBehind ? "and no new backlog builds up." : "and no backlog builds up.";
-    const reason = failures.length > 0 ? `while ${formatShortList(failures)}.` : backlog;
-    return { outcome: more === "" && !isBehind ? "good" : "warning", result: unchanged, reason };
-  }
-  const slowed = errors === null && slowdown !== null ? mostSlowed(state, impact)?.id : undefined;
-  const causes = timedCauses(state, effects, timed, slowed);
-  const result = errors === null ? `${unchanged}, but ${joinWithAnd(others)}` : joinWithAnd([errors, ...others]);
-  const isBad =
-    recoveryMs === null ||
-    lostMessages + deadLetters > 1 ||
-    journeys.some((each) => failedFraction(each) >= 0.05 || (each.p99Ms === null && !each.isDown));
-  const outcome = isBad ? "bad" : "warning";
-  return causes.length > 0
-    ? { outcome, result, reason: `because ${joinWithAnd(causes)}.` }
-    : { outcome, result: `${result}.`, reason: "" };
+function describeRecoveryObjective({ requirements }: Design, isMet: boolean | null): readonly string[] {
+  const objective = formatDurationMs(requirements.recoveryTimeObjectiveMs ?? 0);
+  return isMet === null ? [] : [`${isMet ? "Meets" : "Misses"} the RTO of ${objective}.`];
 }
 
-function errorsOf(design: Design, timed: TimedResult, more: string): string | null {
-  const { impact } = timed;
-  const total = formatErrorRate(totalErrorRate(timed));
-  const down = impact.journeys.filter((each) => failedFraction(each) > 0.99).map(({ id }) => journeyName(design, id));
-  const isMinor = impact.peakBacklog > 0 && impact.journeys.every((each) => failedFraction(each) < 1e-4);
-  if (impact.failedRequests <= 1 || isMinor) return null;
-  if (failedFraction(impact) < 0.01 && down.length === 0)
-    return `About ${count(impact.failedRequests)}${more} requests fail`;
-  if (totalErrorRate(timed) > 0.995) return "All requests fail";
-  return `${total} of requests fail${down.length > 0 ? ` (including all of ${formatShortList(down)})` : ""}`;
-}
-
-/** Describes a newly missed latency SLO, or a p99 that at least doubles. */
-function slowdownOf(state: SolvedState, { impact, settled }: TimedResult): string | null {
-  const { design, report } = state;
-  const { id = "", p99Ms = null } = mostSlowed(state, impact) ?? {};
-  const beforeMs = itemById(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
-  const slo = itemById(report.journeys, id)?.targets.find(({ percentile }) => percentile === 99);
-  if ((p99Ms ?? maxRequestWaitMs) >= 2 * beforeMs)
-    return `the p99 of ${journeyName(design, id)} ${p99Ms === null ? `exceeds ${duration(maxRequestWaitMs)}` : `rises to ${formatLatency(p99Ms)}`}${slo ? ` (SLO: ${formatDurationMs(slo.ms)})` : ""}`;
-  if (impact.failedRequests > 1) return null;
-  const missed = report.journeys.find(({ id, targets }) =>
-    targets.some(({ met }, index) => met && itemById(settled.report().journeys, id)?.targets[index]?.met === false),
-  );
-  return missed === undefined ? null : `${journeyName(design, missed.id)} misses its latency SLO`;
-}
-
-function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[] {
-  const failing = impact.journeys.filter(({ failedRequests }) => failedRequests > 1).sort(descending(failedFraction));
+function listsOf(design: Design, { impact }: TimedResult, showsCounts: boolean): readonly AnswerList[] {
+  const failing = impact.journeys.filter(({ failedRequests }) => failedRequests > 1).sort(descending(failedShareOf));
   // Skip the few requests that blocked callers keep in a queue.
   const backlogs = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),
@@ -180,10 +120,11 @@ function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[]
   return [
     ...list(
       "Failed requests",
-      failing.map(
-        (each) =>
-          `${journeyName(design, each.id)}: ${count(each.failedRequests)} (${formatErrorRate(failedFraction(each))})`,
-      ),
+      failing.map((each) => {
+        const amount = `${count(each.failedRequests)}${alreadyFails(each) ? " more" : ""}`;
+        const shares = showsCounts ? "" : ` (${formatOutcome(each.after)})`;
+        return `${journeyName(design, each.id)}: ${amount}${shares}`;
+      }),
     ),
     ...list(
       "Backlogs",
@@ -209,7 +150,7 @@ function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[]
 }
 
 function notesOf(
-  { design, analysis }: SolvedState,
+  { design, report }: SolvedState,
   effects: readonly ScenarioEffect[],
   timed: TimedResult,
 ): readonly string[] {
@@ -225,34 +166,23 @@ function notesOf(
   const burstable = network.pools.flatMap(({ station, queue }) =>
     station.cpuQuota?.earnsCredits && queue.length > 0 ? queue.settings.node : [],
   );
-  const paced = timed.normalNetwork.inboxes.flatMap(({ policy, drainLimits, queue: { settings } }) =>
-    policy.maxAttempts &&
-    drainLimits.some(({ of }) => of === "limiters") &&
-    impact.backlogs.some(({ node }) => node === settings.node)
+  const paced = timed.normalNetwork.inboxes.flatMap(({ drainLimits, queue: { settings } }) =>
+    drainLimits.some(({ of }) => of === "limiters") && impact.backlogs.some(({ node }) => node === settings.node)
       ? settings.node
       : [],
   );
   const cold = effects.find(({ type }) => type === "cold");
-  const unplaced = listOutages(analysis).flatMap(({ target, withoutZones = [] }) =>
-    effects.some((effect) => effect.target === target) ? withoutZones : [],
-  );
-  const overloaded = overloadedBy(timed);
-  const shielded = network.queues.flatMap(({ settings: { node }, arrivals: { value }, capacity }) => {
-    const demand = capacity * (itemById(overloaded, node)?.demandUtilization ?? 0);
-    return overloaded.length > 1 && value > 1.01 * capacity && value < 0.95 * demand ? node : [];
-  });
+  const steady = designOutcome(report.journeys);
+  const emptied = report.nodes.filter(({ id, cache }) => cache && settled.compiled.state.down.has(id));
   const isAuto = (id: string): boolean => itemById(timed.normal.loads(), id)?.autoSized === true;
-  const callers = new Set([...withoutShapes(design).edges.values()].map(({ source }) => source));
-  const throttled = overloaded.flatMap(({ id, limitBasis }) => (limitBasis && callers.has(id) ? id : []));
   return [
     ...manuallyPromoted(timed).map(
       (id) =>
         `Assumes that an operator promotes a replica of ${names([id])} after ${duration(timed.failovers.get(id) ?? 0)} (manual promotion delay + failover). Reads routed to replicas continue.`,
     ),
-    throttled.length > 0 && `Downstream utilization excludes the requests throttled by ${names(throttled)}.`,
-    shielded.length > 0 && `The utilization of ${names(shielded)} includes requests that another overload stops first.`,
-    usual.errorRate >= minErrorRate &&
-      `Counts exclude the ${formatErrorRate(usual.errorRate)} of requests that already fail.`,
+    steady !== null &&
+      failsDifferently(steady, impact.before) &&
+      `If normal traffic queues forever, as in the analysis, ${describeOutcome(steady)}.`,
     usual.growing.length > 0 &&
       `Normal traffic already overloads ${names(usual.growing.flatMap((node) => usualLimitsOf(timed, node)))}.`,
     excluded.length > 0 && `Totals and recovery exclude the existing backlog of ${names(excluded)}.`,
@@ -261,22 +191,24 @@ function notesOf(
       `Retries or a lack of headroom keep ${names(stuck)} overloaded until you shed load. Totals exclude that time.`,
     fleets.some(({ node, lost }) => lost > 0 && !isAuto(node)) &&
       "Assumes that autoscaling replaces failed instances after its reaction and startup times.",
-    unplaced.length > 0 && `Assumes no outage for components without zones: ${names(unplaced)}.`,
     fleets.some(({ node }) => isAuto(node)) &&
       `Assumes that auto-sized components add or replace instances within ${duration(assumedScalingMs)}.`,
     effects.some(({ type }) => type === "traffic") &&
       "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
     deadlineMs >= maxRequestWaitMs &&
-      `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. One that waits less stalls, but counts as a success.`,
+      `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. Until the wait is that long, requests are only slow.`,
     burstable.length > 0 &&
       `Assumes that no CPU credits are left for ${names(burstable)}. A simulation never runs out of them.`,
     paced.length > 0 &&
-      `Assumes that the backlog for ${names(paced)} drains within quotas. Otherwise, more messages run out of attempts.`,
+      `Assumes that the backlog for ${names(paced)} drains within quotas. Otherwise, it takes longer, or more messages run out of attempts.`,
     impact.mayCollapse.length > 0 &&
       `Random timeouts at ${names(impact.mayCollapse)} can open a circuit breaker, which these totals only average or omit. Simulate to count the failed requests.`,
     (impact.recoveryMs ?? 0) > 3_600_000 && "Recovery assumes the current load all day. Off-peak hours shorten it.",
     [...settled.compiled.state.instancesLeft.keys()].some((id) => !undetected.has(id)) &&
       "Assumes that callers other than load balancers avoid a failed instance at once.",
+    emptied.length > 0 &&
+      impact.peakBacklog > 0 &&
+      `Recovery assumes a warm restart of ${names(idsOf(emptied))}. A simulation restarts a cache empty.`,
     cold !== undefined &&
       `Assumes that every read misses the cache for ${duration(effectDurationMs(cold))}. To see it warm up, and the effect of coalescing, simulate it.`,
     open !== undefined && `Assumes a duration of ${duration(effectDurationMs(open))}.`,

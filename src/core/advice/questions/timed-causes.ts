@@ -23,13 +23,20 @@ interface Cause {
   readonly failed: () => number;
 }
 
-/** Returns the causes of a timed result as clauses. The one that fails the most requests is first. */
-export function timedCauses(
+/** The result that needs a cause. */
+interface Subject {
+  readonly slowedJourney?: string | undefined;
+  /** Limits it to the time before or after failovers and health checks. */
+  readonly phase?: "brief" | "lasting" | undefined;
+}
+
+/** Returns the cause that fails the most requests, as a clause. A failure is followed by the overload that it leads to. */
+export function mainCause(
   { design, catalog }: SolvedState,
   effects: readonly ScenarioEffect[],
   timed: TimedResult,
-  slowedJourney = "",
-): readonly string[] {
+  { slowedJourney = "", phase }: Subject = {},
+): string | null {
   const { impact, failovers, undetected, normal, settled, network } = timed;
   const { down, zoneLosses, errorRatio } = settled.compiled.state;
   const { analysis, load } = normal;
@@ -54,6 +61,7 @@ export function timedCauses(
   // A short outage can end before a broker notices its failed consumers.
   const isUndetected = (id: string): boolean => undetected.has(id) && errorRatio.has(id);
   const isLasting =
+    phase === "lasting" ||
     keepsFailing ||
     network.inboxes.some(({ success, queue }) => success < 0.99 && !isUndetected(queue.settings.node)) ||
     network.droppedRate() > 1.01 * timed.normalNetwork.droppedRate() + 1e-6;
@@ -64,8 +72,7 @@ export function timedCauses(
       (Math.max(0, rate - failedPerSecond) * (atMs - (impact.timeline[index - 1]?.atMs ?? 0))) / 1000,
   );
   const isDelay =
-    failovers.size + undetected.size > 0 &&
-    (keepsFailing ? earlyFailures > 0.1 * impact.failedRequests : impact.failedRequests > 1 || !isLasting);
+    failovers.size + undetected.size > 0 && (phase ? phase === "brief" : impact.failedRequests > 1 || !isLasting);
   const failingOver = isDelay ? [...failovers.keys()] : [];
   const delays = causeOf(failingOver, failedBy, (names) => `the failover of ${names} takes ${longest(failovers)}`);
   if (isDelay && undetected.size > 0)
@@ -97,11 +104,15 @@ export function timedCauses(
   const ownerOf = (node: string): string => itemById(settled.loads(), node)?.blockedBy ?? node;
   const harmOf = (id: string): number =>
     rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (ownerOf(node) === id ? peak : 0));
-  // Without a spike, an overload that another component's failure causes counts toward that failure.
-  const failedByOverload = failures.length < effects.length ? rejectedBy : failedBy;
+  const awaiting =
+    slowedJourney === ""
+      ? idsOf(impact.journeys.filter((each) => each.failedRequests > 1 || (phase && each.slowRequests > 0)))
+      : [slowedJourney];
+  const delaysJourney = (id: string): boolean => waitsFor(analysis, awaiting, id);
   const overloaded = idsOf(overloadedBy(timed))
     .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
-    .sort(descending(harmOf));
+    .sort(descending(harmOf))
+    .sort(descending(rejectedBy));
   const late = lateFleets(timed)
     .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
     .map(({ node }) => node);
@@ -109,20 +120,20 @@ export function timedCauses(
     (id) =>
       overloaded.every((other) => harmOf(id) > harmOf(other)) || (impact.failedRequests > 1 && failedPerSecond < 1e-3),
   );
-  const delaysJourney = (id: string): boolean => waitsFor(analysis, [slowedJourney], id);
   const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
-  return [
-    ...causeOf(
-      blamed,
-      () => earlyFailures,
-      (names) => `${names} can't scale fast enough`,
-    ),
-    ...(keepsFailing ? [] : delays),
-    ...ofZone,
-    ...ofEffects,
-    ...are(overloaded, "overloaded", failedByOverload),
-    ...(keepsFailing ? delays : []),
-  ]
-    .sort(descending(({ failed }) => Math.round(failed())))
-    .map(({ text }) => text);
+  // An overload that only messages wait for doesn't explain what happens to requests.
+  const relevant = awaiting.length > 0 && failures.length > 0 ? [] : overloaded;
+  const [overload] = are([...overloaded.filter(delaysJourney), ...relevant].slice(0, 1), "overloaded", rejectedBy);
+  const lasting = [...ofZone, ...ofEffects, ...(overload ? [overload] : [])];
+  const ofScaling = causeOf(
+    blamed,
+    () => earlyFailures,
+    (names) => `${names} can't scale fast enough`,
+  );
+  const candidates = phase === "brief" && isDelay ? delays : [...ofScaling, ...delays, ...lasting];
+  const [main] = candidates.sort(descending(({ failed }) => Math.round(failed())));
+  if (main === undefined) return null;
+  // Requests survive a component that fails none of them, such as a cache.
+  if (overload && awaiting.length > 0 && ofZone.includes(main) && main.failed() < 1) return overload.text;
+  return overload && ofEffects.includes(main) ? `${main.text} and ${overload.text}` : main.text;
 }

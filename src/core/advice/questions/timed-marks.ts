@@ -1,18 +1,21 @@
 import { outgoingEdges } from "#src/core/compile/resolve/resolved-design.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { isVendorLimit } from "#src/core/remedies/data-access.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import { loadOf } from "#src/core/transient/network-results.ts";
 import { RequestLog } from "#src/core/transient/request-log.ts";
+import type { Resource } from "#src/core/transient/stage-resources.ts";
 import { isMoreLoad } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { descending, idsOf, indexById, sum, unique } from "#src/core/util/collections.ts";
-import { formatCount, formatMultiple, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import { formatCount, formatMultiple, formatUtilization } from "#src/core/util/format.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { nodeWaitsFor } from "#src/core/what-if/waits-for.ts";
 
-const isLimiting = (load: NodeLoad): boolean =>
-  (isOverloaded(load) || isThrottled(load)) && load.blockedBy === undefined;
+const isLimiting = (load: NodeLoad): boolean => isOverloaded(load) || isThrottled(load);
 
 /** Returns the components that make a backlog grow under normal traffic: its consumer, or the consumer's dependencies. */
 export function usualLimitsOf({ normal }: TimedResult, consumer: string): readonly string[] {
@@ -26,7 +29,6 @@ export function overloadedBy({ normal, settled }: TimedResult): readonly NodeLoa
   return settled
     .loads()
     .filter(isLimiting)
-    .filter(({ id }) => !settled.compiled.state.down.has(id))
     .filter(({ id, demandUtilization }) => isMoreLoad(demandUtilization, before.get(id)?.demandUtilization ?? 0))
     .sort(descending(({ demandUtilization }) => demandUtilization));
 }
@@ -51,6 +53,14 @@ export function lateFleets({ fleets, impact }: TimedResult): TimedResult["fleets
   return unique(impact.backlogs.flatMap(({ node }) => late.filter((fleet) => fleet.node === node)));
 }
 
+/** Returns the traffic that reaches a component or its replicas, divided by the capacity or rate limit. */
+function flowUtilization({ network }: TimedResult, { id, limitBasis }: NodeLoad): number {
+  const isOwn = ({ queue }: Resource): boolean => ownerId(queue.settings.node) === id;
+  const pools = network.pools.filter(isOwn).filter(({ station, queue }) => station.edge === null || queue.length > 0);
+  const limits = limitBasis === undefined ? [] : network.limits.filter(isOwn);
+  return Math.max(0, ...pools.map((pool) => loadOf(network, pool)), ...limits.map(({ queue }) => queue.load));
+}
+
 /** @param targets a label for each component that an effect changes without taking it down */
 export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, string>): readonly AnswerMark[] {
   const { settled, normalNetwork, brokerPeaks, log, fleets } = result;
@@ -58,9 +68,11 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
   const causes = new Set(overloadedBy(result).flatMap(({ id }) => (isReached(result, id) ? ownerId(id) : [])));
   const next = new Set(overloadedBy(result).map(({ id }) => ownerId(id)));
   const usualLog = new RequestLog().add(normalNetwork, 1);
+  const finalLog = new RequestLog().add(result.network, 1);
   const late = lateFleets(result);
   const sources = settled.compiled.model.journeyIds.map((id) => resolved.design.journeys.get(id)?.source);
-  return withReplicaLoads(settled.loads()).flatMap(({ id, demandUtilization, blockedBy, limitBasis }): AnswerMark[] => {
+  return withReplicaLoads(settled.loads()).flatMap((row): AnswerMark[] => {
+    const { id, demandUtilization, limitBasis } = row;
     // A client's card shows its normal rate.
     const sentIn = (offered: readonly number[]): number => sum(offered.filter((_, index) => sources[index] === id));
     const multiple = sentIn(result.network.offered) / sentIn(normalNetwork.offered);
@@ -69,28 +81,36 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     const node = resolved.nodeById.get(id);
     if (node === undefined || node.serving === null || ownerId(id) !== id) return [];
     const fleet = fleets.find((each) => each.node === id);
-    const utilization = fleet?.atEnd ? fleet.demand / fleet.atEnd : demandUtilization;
+    const demand = fleet?.atEnd ? fleet.demand / fleet.atEnd : demandUtilization;
+    // Retry storms and blocked threads keep a component busy, but don't show how much capacity it lacks.
+    const utilization = Math.min(flowUtilization(result, row), Math.max(1, demand));
     const size = fleet !== undefined && fleet.atEnd > fleet.from && { scaledTo: fleet.atEnd };
-    const isLate = fleet !== undefined && late.includes(fleet) && blockedBy === undefined;
+    const isLate = fleet !== undefined && late.includes(fleet) && row.state !== "blocked";
     const mark = (role: AnswerMark["role"], label: string): AnswerMark[] => [
-      { node: id, role, label, utilization: state.down.has(id) ? null : utilization, ...size },
+      { node: id, role, label, utilization: state.down.has(id) ? null : utilization, isFlow: true, ...size },
     ];
-    const usage = `${formatUtilization(utilization)} ${limitBasis !== undefined && isVendorLimit(node) ? "of quota" : "util"}`;
-    const [errorRate, usual] = [log.errorRateOf(id), usualLog.errorRateOf(id)];
+    const limit = limitBasis !== undefined && isVendorLimit(node) ? "of quota" : null;
+    const usage = `${formatUtilization(utilization)} ${limit ?? (saturates(utilization) ? "of capacity" : "busy")}`;
     const [target, backlog, loss] = [targets.get(id), brokerPeaks.get(id), state.zoneLosses?.get(id)];
     if (result.failovers.has(id)) return mark("cause", "Fails over");
     if (state.down.has(id)) return mark("cause", "Down");
-    if (causes.has(id) || (isLate && utilization > 1)) return mark("cause", usage);
+    if (causes.has(id) || (isLate && saturates(demand))) return mark("cause", usage);
     if (target !== undefined) return mark("cause", target);
     if (backlog !== undefined) return mark("affected", `${formatCount(Math.round(backlog), { digits })} backlog`);
-    if (blockedBy !== undefined) return mark("affected", "Blocked");
-    if (next.has(id)) return mark("affected", `Next: ${usage}`);
+    if (row.state === "blocked") return mark("affected", "Blocked");
+    if (next.has(id)) return mark("affected", "Next limit");
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");
     // A router is marked only for errors of its own, such as timeouts.
     const routes = node.kind.role === "router" ? outgoingEdges(resolved, node) : [];
-    const passedOn = routes.map(({ target }) => log.errorRateOf(target.node.id));
-    if (errorRate - Math.max(usual, ...passedOn) >= 0.01)
-      return mark("affected", `${formatPercent(errorRate, { digits })} fail`);
+    const failsIn = (period: RequestLog): boolean => {
+      const passedOn = routes.map(({ target }) => period.errorRateOf(target.node.id));
+      return period.errorRateOf(id) - Math.max(usualLog.errorRateOf(id), ...passedOn) >= 0.01;
+    };
+    // While a queue fills, the share keeps changing, so any one value would contradict the lead.
+    const isSteady = Math.abs(finalLog.errorRateOf(id) - log.errorRateOf(id)) < 0.1 * log.errorRateOf(id);
+    if (failsIn(finalLog))
+      return mark("affected", isSteady ? `${formatShare(finalLog.errorRateOf(id))} fail` : "Errors");
+    if (failsIn(log)) return mark("affected", "Brief errors");
     return loss !== undefined && loss.failed > 0 ? mark("affected", `${loss.failed} down`) : mark(null, usage);
   });
 }

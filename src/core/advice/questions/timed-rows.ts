@@ -1,8 +1,11 @@
 import { journeyName } from "#src/core/design/names.ts";
+import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMoney, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCount, formatDurationMs, formatMoney, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -12,26 +15,16 @@ export interface FixedResult extends TimedResult {
   readonly price?: string;
 }
 
-type Requests = Pick<TimedJourney, "requests" | "failedRequests">;
+export const failedShareOf = ({ after }: OutcomeChange): number => sharesOf(after).failed;
 
-export function failedFraction({ requests, failedRequests }: Requests): number {
-  return requests > 0 ? Math.min(1, failedRequests / requests) : 0;
-}
-
-export function formatErrorRate(fraction: number): string {
-  return fraction > 0 && fraction < 1e-4 ? "< 0.01%" : formatPercent(fraction > 0.995 ? 1 : fraction, { digits });
-}
-
-/** Includes the requests that fail under normal traffic. */
-export function totalErrorRate({ impact, usual }: TimedResult): number {
-  return usual.errorRate + failedFraction(impact);
-}
+/** Whether a notable share of requests fails without the question's effects. Counts of failed requests exclude it. */
+export const alreadyFails = ({ before }: OutcomeChange): boolean => sharesOf(before).failed >= minErrorRate;
 
 /** A p99 that grows by more than this factor is marked as worse. */
 const worseP99Factor = 1.5;
 
 /** The p99 covers only successes, so it can even fall if the slowest 1% of requests fail. */
-const failsTail = (journey: Requests): boolean => failedFraction(journey) > 0.01;
+const failsTail = (journey: TimedJourney): boolean => journey.failedRequests > 1 && failedShareOf(journey) > 0.01;
 
 /** Returns the journey whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
 export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): TimedJourney | undefined {
@@ -42,13 +35,17 @@ export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): 
   const used = journeys.filter(({ requests }) => requests > 0);
   const grown = maxBy(used, growthOf);
   if (grown && growthOf(grown) > (used.some(failsTail) ? worseP99Factor : 1.001)) return grown;
-  return maxBy(
-    used,
-    used.some(({ failedRequests }) => failedRequests > 1) ? failedFraction : ({ p99Ms }) => p99Ms ?? 0,
-  );
+  const failing = used.filter(({ failedRequests }) => failedRequests > 1);
+  return maxBy(failing, failedShareOf) ?? maxBy(used, ({ p99Ms }) => p99Ms ?? 0);
 }
 
-export function timedRows(state: SolvedState, result: TimedResult, fixed?: FixedResult): readonly AnswerRow[] {
+/** @param showsCounts true if the lead quotes the outage table, whose percentages a mean would seem to contradict */
+export function timedRows(
+  state: SolvedState,
+  result: TimedResult,
+  showsCounts: boolean,
+  fixed?: FixedResult,
+): readonly AnswerRow[] {
   const row = (
     label: string,
     now: string,
@@ -59,7 +56,7 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
     return { label, now: { text: now }, whatIf, ...(fixed && { withFixes: { text: cellOf(fixed.impact, fixed)[0] } }) };
   };
   const count = (amount: number): readonly [string, boolean] => [formatCount(amount, { digits }), amount > 0];
-  const rowIfAny = (label: string, key: "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
+  const rowIfAny = (label: string, key: "slowRequests" | "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
     result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => count(impact[key]))] : [];
   const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
   const latency = before && {
@@ -71,7 +68,7 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
         const { p99Ms = null, isDown } = after ?? {};
         if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
         const text = formatLatency(p99Ms, before.targets);
-        if (after && failsTail(after)) return [`${text} (${formatErrorRate(failedFraction(after))} fail)`, true];
+        if (after && failsTail(after)) return [`${text} (excludes errors)`, true];
         const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
         const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
@@ -80,12 +77,29 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
     subject: journeyName(state.design, before.id),
   };
   const { usual } = result;
+  const shareRow = (label: string, key: "failed" | "slow"): AnswerRow => {
+    const now = sharesOf(result.impact.before)[key];
+    // Less than one request in the whole period is none.
+    const format = (share: number): string => formatShare(share * result.impact.requests < 1 ? 0 : share);
+    return row(label, format(now), ({ after, failedRequests }) => {
+      const share = sharesOf(after)[key];
+      return [format(share), key === "failed" ? failedRequests > 1 : share > now + minErrorRate];
+    });
+  };
+  const failedRow = (label: string, now: string): AnswerRow =>
+    row(label, now, (impact) => count(impact.failedRequests));
+  const outcomeRows = showsCounts
+    ? [
+        alreadyFails(result.impact) ? failedRow("Extra failed requests", NO_VALUE) : failedRow("Failed requests", "0"),
+        ...rowIfAny("Slow requests", "slowRequests"),
+      ]
+    : [
+        shareRow("Failed requests", "failed"),
+        ...(result.impact.slowRequests > 0 ? [shareRow("Slow requests", "slow")] : []),
+      ];
   return [
     ...(latency === undefined ? [] : [latency]),
-    row("Failed requests", formatErrorRate(usual.errorRate), (impact, of) => [
-      formatErrorRate(totalErrorRate(of)),
-      impact.failedRequests > 1,
-    ]),
+    ...outcomeRows,
     row("Peak backlog", usual.growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
       peakBacklog === 0 && of.usual.growing.length > 0 ? ["Growing", false] : count(peakBacklog),
     ),

@@ -1,5 +1,6 @@
 import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
@@ -9,7 +10,7 @@ import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { reportedQuestions, savedQuestionTitle, withWarmUp } from "#src/core/what-if/saved-questions.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { formatErrorRate, totalErrorRate } from "./timed-rows.ts";
+import { failedShareOf } from "./timed-rows.ts";
 
 /** Limits the components that one check follows through a timeline, such as six questions on 30 components. */
 const maxCheckedNodes = 200;
@@ -30,7 +31,7 @@ const unlessBehind = ({ usual }: TimedResult, value: number): number => (usual.g
 
 /** Most important first. */
 const measures: readonly Measure[] = [
-  { name: "error rate", read: totalErrorRate, format: formatErrorRate, floor: 1e-4 },
+  { name: "error rate", read: ({ impact }) => failedShareOf(impact), format: formatShare, floor: 1e-4 },
   { name: "number of lost messages", read: ({ impact }) => impact.lostMessages, format: count, floor: 1 },
   {
     name: "time to recover",

@@ -1,5 +1,6 @@
 import type { RunTotals, SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { type ConsumerGroup, totalBacklog } from "./total-backlog.ts";
 
 /** The fraction of offered requests that may fail or stay queued before a run is marked as a failure. */
 export const toleratedShortfall = 0.01;
@@ -12,6 +13,7 @@ type JourneyPoint = SeriesPoint["journeys"][number];
 export function runTotals(
   series: readonly SeriesPoint[],
   endSeconds: number,
+  groups: ReadonlyMap<string, ConsumerGroup>,
 ): Omit<RunTotals, "deadLetters" | "lostMessages"> {
   const points = series.flatMap((point, index) =>
     point.isWarmUp ? [] : { ...point, end: series[index + 1]?.second ?? endSeconds },
@@ -24,6 +26,7 @@ export function runTotals(
   const countsOf = (span: typeof points, index?: number) => ({
     requests: count(span, (journey) => journey.offeredPerSecond, index),
     failedRequests: count(span, (journey) => journey.failedPerSecond, index),
+    slowRequests: count(span, (journey) => journey.slowPerSecond, index),
   });
   const periods: (typeof points)[] = [];
   for (const point of points.filter(isFailing)) {
@@ -31,7 +34,9 @@ export function runTotals(
     else periods.push([point]);
   }
   const worst = maxBy(periods, (period) => countsOf(period).failedRequests);
-  const peak = maxBy(points, (point) => sumBy(backlogsOf(point), (node) => node.queueLength));
+  const queuedAt = (point: SeriesPoint): number =>
+    totalBacklog(backlogsOf(point).map(({ id, queueLength }) => ({ count: queueLength, group: groups.get(id) })));
+  const peak = maxBy(points, queuedAt);
   const backlogs = peak === undefined ? [] : backlogsOf(peak);
   const longest = maxBy(backlogs, (node) => node.queueLength);
   // A point without requests doesn't show that a failing journey works again.
@@ -50,10 +55,8 @@ export function runTotals(
     worstPeriod: worst
       ? { fromSeconds: worst[0]?.second ?? 0, toSeconds: worst.at(-1)?.end ?? 0, ...countsOf(worst) }
       : null,
-    peakBacklog:
-      peak && longest
-        ? { count: sumBy(backlogs, (node) => node.queueLength), node: longest.id, atSeconds: peak.end }
-        : null,
+    peakBacklog: peak && longest ? { count: queuedAt(peak), node: longest.id, atSeconds: peak.end } : null,
+    backlogAtEnd: sumBy(points.slice(-1), queuedAt),
     recoveredAtSeconds: hasRecovered ? last.end : null,
   };
 }
@@ -64,8 +67,8 @@ function isFailing({ journeys }: SeriesPoint): boolean {
   );
 }
 
-export function backlogsOf({ nodes }: SeriesPoint): SeriesPoint["nodes"] {
-  return nodes.filter(
-    (node) => node.queueLength > Math.max(minBacklog.length, minBacklog.seconds * node.arrivalsPerSecond),
-  );
+const backlogsOf = ({ nodes }: SeriesPoint): SeriesPoint["nodes"] => nodes.filter(isBacklog);
+
+export function isBacklog(queue: { readonly queueLength: number; readonly arrivalsPerSecond: number }): boolean {
+  return queue.queueLength > Math.max(minBacklog.length, minBacklog.seconds * queue.arrivalsPerSecond);
 }

@@ -1,4 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { intentionalRejectionRates } from "#src/core/engine/flow/intentional-rejections.ts";
+import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import type { ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
@@ -9,17 +11,21 @@ import type {
   CollapseReport,
   Measured,
   MeasuredPercentiles,
+  SeriesPoint,
   SimulatedJourney,
   SimulationReport,
   WarmUpReport,
 } from "#src/core/results/simulation-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { unbufferedSendsOf } from "../results/unbuffered-sends.ts";
+import { backlogRate, measuredOutcome } from "./measured-outcome.ts";
 import { runTotals } from "./run-totals.ts";
 import { simulatedEdges, simulatedNodes } from "./simulated-metrics.ts";
 import { byCause, seriesPoints, toSimulatedEvent } from "./simulation-series.ts";
+import { consumerGroupsOf } from "./total-backlog.ts";
 
 export interface RunDescription {
   readonly compiled: CompiledDesign;
@@ -55,8 +61,12 @@ export function simulationReport(
     ...(whatIf.length > 0 && { whatIf }),
     warmUp: withInitialOutages(plan, warmUpReport(plan, warmUp)),
     ...(collapses !== null && { collapse: collapseReport(run, records, collapses) }),
-    totals: { ...runTotals(series, endMs / 1000), ...messageTotals(compiled, records) },
-    journeys: simulatedJourneys(compiled, pooled),
+    totals: { ...runTotals(series, endMs / 1000, consumerGroupsOf(compiled)), ...messageTotals(compiled, records) },
+    journeys: simulatedJourneys(
+      compiled,
+      pooled,
+      collapses?.steadyRecords ? seriesPoints(compiled, pooled.records, 0) : series,
+    ),
     nodes: simulatedNodes(compiled, pooled, plan.behavior),
     edges: simulatedEdges(compiled, pooled),
     events: sumBy(records, ({ events }) => events),
@@ -133,7 +143,18 @@ function warmUpReport(plan: SimulationPlan, outcome: WarmUpOutcome): WarmUpRepor
 
 const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-function simulatedJourneys(compiled: CompiledDesign, pooled: PooledRecords): readonly SimulatedJourney[] {
+function simulatedJourneys(
+  compiled: CompiledDesign,
+  pooled: PooledRecords,
+  series: readonly SeriesPoint[],
+): readonly SimulatedJourney[] {
+  const { records } = pooled;
+  const period = {
+    startSeconds: (records[0]?.warmUpMs ?? 0) / 1000,
+    seconds: sumBy(records, ({ measuredMs }) => measuredMs / 1000) / records.length,
+    replications: records.length,
+  };
+  const filtered = intentionalRejectionRates(compiled.model, buildRoutineGraph(compiled.model));
   return compiled.model.journeys.map((entry, index) => {
     const of = pooled.journey(index);
     const offered = pooled.perSecond((record) => of(record).offered);
@@ -142,18 +163,25 @@ function simulatedJourneys(compiled: CompiledDesign, pooled: PooledRecords): rea
     const failed = pooled.ratio((record) => of(record).failed, ended);
     const targetLevels = entry.latencyTargets.map(({ percentile }) => percentile / 100);
     const found = pooled.percentiles((record) => of(record).latencyMs, [...levels, ...targetLevels]);
+    const meanMs = pooled.mean((record) => of(record).latencyMs);
+    const totalOf = (rate: "slowPerSecond" | "completedPerSecond"): number =>
+      sumBy(series, ({ isWarmUp, journeys }) => (isWarmUp ? 0 : (journeys[index]?.[rate] ?? 0)));
+    const rates = {
+      offeredPerSecond: offered.value,
+      completedPerSecond: completed.value,
+      slowPerSecond: completed.value * ratioOrZero(totalOf("slowPerSecond"), totalOf("completedPerSecond")),
+      failedPerSecond: pooled.perSecond((record) => of(record).failed).value,
+    };
     return {
       id: compiled.model.journeyIds[index] ?? "",
+      outcome: measuredOutcome(rates, backlogRate(rates, meanMs.value, period), filtered[index]),
       offeredPerSecond: offered.value,
       completedPerSecond: completed.value,
       errorRate: failed?.value ?? 0,
       errorRateByCause: byCause(
         (cause) => pooled.ratio((record) => of(record).failedByCause[cause] ?? 0, ended)?.value ?? 0,
       ),
-      latencyMs: percentilesOf(
-        pooled.mean((record) => of(record).latencyMs),
-        found,
-      ),
+      latencyMs: percentilesOf(meanMs, found),
       backlogGrowthPerSecond: pooled.perSecond((record) => of(record).inFlightAtEnd - of(record).inFlightAtStart).value,
       targets: entry.latencyTargets.map(({ percentile, ms }, targetIndex) => {
         const actualMs = found[levels.length + targetIndex] ?? unknown;

@@ -7,13 +7,19 @@ import {
   type SeriesRecord,
   type SimulationLogEvent,
 } from "#src/core/engine/simulation/replication-record.ts";
+import { componentState } from "#src/core/results/component-state.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import type { LimitBasis } from "#src/core/results/verdict-report.ts";
 import { minOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { limitBasisOf } from "../demand.ts";
 import { maxRateOf } from "../link/rate-limits.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
 import { skipsServers } from "./server-arrivals.ts";
+import { slowFractions } from "./slow-fractions.ts";
 
 /** Returns the nonzero values by failure cause. `valueAt` takes an index into `failureCauses`. */
 export function byCause(valueAt: (cause: number) => number): ByCause {
@@ -46,13 +52,29 @@ export function seriesPoints(
     const startMs = intervalIndex * intervalMs;
     const widthMs = Math.min(intervalMs, endMs - startMs);
     if (!(widthMs > 0)) break;
+    const nodes = withBlockedStates(
+      compiled,
+      compiled.resolved.nodes.map(({ node, index }) =>
+        nodePoint(nodeStations[index], all, node.id, index, intervalIndex, widthMs),
+      ),
+    );
+    const slow = slowFractions(compiled.model, nodes, (station) => {
+      const mean = (metric: StationMetric): number => stationMean(all, station, metric, intervalIndex);
+      return {
+        queueLength: mean("waiting"),
+        busyServers: mean("busy"),
+        arrivalsPerSecond: (1000 * mean("arrivals")) / widthMs,
+        servedPerSecond: (1000 * mean("departures")) / widthMs,
+      };
+    });
     points.push({
       second: startMs / 1000,
       isWarmUp: startMs < firstRecord.warmUpMs,
-      journeys: compiled.model.journeyIds.map((id, index) => journeyPoint(all, id, index, intervalIndex, widthMs)),
-      nodes: compiled.resolved.nodes.map(({ node, index }) =>
-        nodePoint(nodeStations[index], all, node.id, index, intervalIndex, widthMs),
-      ),
+      journeys: compiled.model.journeyIds.map((id, index) => {
+        const journey = journeyPoint(all, id, index, intervalIndex, widthMs);
+        return { ...journey, slowPerSecond: journey.completedPerSecond * (slow[index] ?? 0) };
+      }),
+      nodes,
       edges: compiled.model.edgeIds.map((id, index) => ({
         id,
         callsPerSecond:
@@ -69,7 +91,7 @@ function journeyPoint(
   index: number,
   intervalIndex: number,
   widthMs: number,
-): SeriesPoint["journeys"][number] {
+): Omit<SeriesPoint["journeys"][number], "slowPerSecond"> {
   type OfJourney = SeriesRecord["journeys"][number];
   const journeyRuns = all.flatMap(({ journeys }) => journeys[index] ?? []);
   const rate = (counts: (journey: OfJourney) => Float64Array | undefined): number =>
@@ -99,6 +121,8 @@ interface NodeStations {
   readonly imbalance: number;
   /** A provider's quota, which is its capacity for this design. Infinite for other nodes. */
   readonly ratePerSecond: number;
+  readonly limitBasis: LimitBasis | undefined;
+  readonly isSelfLimiting: boolean;
   readonly skipsServers: boolean;
 }
 
@@ -108,16 +132,27 @@ function stationsByNode(compiled: CompiledDesign): readonly NodeStations[] {
   model.stations.forEach(({ node, edge }, station) => {
     if (edge === null) queues[node]?.push(station);
   });
+  const isSelfLimiting = model.journeys.every(({ closed }) => closed !== null);
   return queues.map((stations, node) => {
     const servers = stationOfNode[node] ?? null;
     const station = model.stations[servers ?? -1];
     const imbalance = station === undefined || station.autoscaling !== undefined ? 1 : busiestOverMean(station);
-    const { kind, quotas = [] } = resolved.nodes[node] ?? {};
+    const owner = resolved.nodes[node];
+    const { kind, quotas = [] } = owner ?? {};
     const limit = kind?.role === "external" ? rateLimits.get(node) : undefined;
     const limiter = limit?.type === "limiter" ? model.limiters[limit.limiter] : undefined;
     const otherLimit = limit?.type === "shaper" ? limit.limit.ratePerSecond : minOf(quotas, maxRateOf);
     const ratePerSecond = limiter === undefined ? otherLimit : limitPerSecond(limiter);
-    return { servers, queues: stations, imbalance, ratePerSecond, skipsServers: skipsServers(compiled, node) };
+    const limitBasis = owner && Number.isFinite(ratePerSecond) ? limitBasisOf(owner) : undefined;
+    return {
+      servers,
+      queues: stations,
+      imbalance,
+      ratePerSecond,
+      limitBasis,
+      isSelfLimiting,
+      skipsServers: skipsServers(compiled, node),
+    };
   });
 }
 
@@ -132,10 +167,9 @@ function nodePoint(
   intervalIndex: number,
   widthMs: number,
 ): SeriesPoint["nodes"][number] {
-  const atStation = (station: number, metric: keyof SeriesRecord["stations"][number]): number =>
-    meanOf(all.map(({ stations }) => stations[station]?.[metric][intervalIndex] ?? 0));
-  const atServers = (metric: keyof SeriesRecord["stations"][number]): number =>
-    atStation(nodeStations?.servers ?? -1, metric);
+  const atStation = (station: number, metric: StationMetric): number =>
+    stationMean(all, station, metric, intervalIndex);
+  const atServers = (metric: StationMetric): number => atStation(nodeStations?.servers ?? -1, metric);
   const atNode = (metric: keyof SeriesRecord["nodes"][number]): number =>
     meanOf(all.map(({ nodes }) => nodes[index]?.[metric][intervalIndex] ?? 0));
   const servers = atServers("servers");
@@ -149,18 +183,45 @@ function nodePoint(
   const [completed, failed] = [atNode("completed"), atNode("failed")];
   const arrivalsPerSecond = ((nodeStations?.skipsServers ? arrivals : atNode("arrivals")) * 1000) / widthMs;
   const limitUtilization = nodeStations === undefined ? 0 : arrivalsPerSecond / nodeStations.ratePerSecond;
+  const load = Math.max(utilization * excess * imbalance, limitUtilization);
   return {
     id,
+    state: componentState({
+      utilization: load,
+      hasTraffic: arrivalsPerSecond + load > 0,
+      isDown: atNode("instancesUp") === 0 && atNode("instancesDown") > 0,
+      isSelfLimiting: nodeStations?.isSelfLimiting === true,
+      limitBasis: load === limitUtilization ? nodeStations?.limitBasis : undefined,
+    }),
     arrivalsPerSecond,
     errorRate: failed === 0 ? 0 : failed / (completed + failed),
     queueLength: sumBy(nodeStations?.queues ?? [], (station) => atStation(station, "waiting")),
     utilization,
-    offeredUtilization: servers > 0 ? Math.max(utilization * excess * imbalance, limitUtilization) : null,
+    offeredUtilization: servers > 0 ? load : null,
     servers,
     instancesUp: atNode("instancesUp"),
     instancesDown: atNode("instancesDown"),
     hitRatio: meanOfFinite(all.map(({ hitRatios }) => hitRatios[index]?.[intervalIndex] ?? Number.NaN)),
   };
+}
+
+/** Threads that wait for an overloaded dependency also count as busy, so their own utilization is unknown. */
+function withBlockedStates({ resolved }: CompiledDesign, nodes: SeriesPoint["nodes"]): SeriesPoint["nodes"] {
+  const awaitedBy = (index: number): readonly number[] =>
+    (resolved.outgoing[index] ?? []).flatMap(({ mode, target }) => (mode === "synchronous" ? target.index : []));
+  return nodes.map((node, index) => {
+    if (!isOverloaded(node) || !resolved.nodes[index]?.serving?.holdsWorkerWhileWaiting) return node;
+    const dependencies = reachableFrom(awaitedBy(index), awaitedBy);
+    const isBlocked =
+      !dependencies.has(index) && [...dependencies].some((other) => nodes[other]?.state === "overloaded");
+    return isBlocked ? { ...node, state: componentState({ utilization: 0, hasTraffic: true, isBlocked }) } : node;
+  });
+}
+
+type StationMetric = keyof SeriesRecord["stations"][number];
+
+function stationMean(all: readonly SeriesRecord[], station: number, metric: StationMetric, interval: number): number {
+  return meanOf(all.map(({ stations }) => stations[station]?.[metric][interval] ?? 0));
 }
 
 function meanOf(values: readonly number[]): number {

@@ -1,6 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { studentTFactor } from "#src/core/engine/simulation/student-t.ts";
-import type { AnalysisReport, EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import type {
   Measured,
   SimulatedEdge,
@@ -8,6 +8,7 @@ import type {
   SimulatedNode,
   SimulationReport,
 } from "#src/core/results/simulation-report.ts";
+import type { SolverJourney, SolverNode, SolverReport } from "#src/core/results/solver-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { measuredSecondsOf } from "./completion-rate.ts";
 import type { ComparisonRow, SimulatedMetricName } from "./simulation-comparison.ts";
@@ -33,10 +34,7 @@ const RULE_OF_THREE = 3;
  * Compares each metric that both the analytic model and the simulation report, in report order. Skips elements with no
  * traffic.
  */
-export function compareWithAnalyticModel(
-  analytic: AnalysisReport,
-  measured: SimulationReport,
-): readonly ComparisonRow[] {
+export function compareWithAnalyticModel(analytic: SolverReport, measured: SimulationReport): readonly ComparisonRow[] {
   const totalSeconds = measuredSecondsOf(measured);
   const rows = [
     ...byId(analytic.journeys, measured.journeys).flatMap(([expected, simulated]) =>
@@ -72,7 +70,7 @@ function byId<Expected extends { readonly id: string }, Simulated extends { read
 }
 
 function journeyRows(
-  expected: JourneyReport,
+  expected: SolverJourney,
   simulated: SimulatedJourney,
   totalSeconds: number,
 ): readonly PendingRow[] {
@@ -115,7 +113,7 @@ function journeyRows(
   ];
 }
 
-function nodeRows(expected: NodeReport, simulated: SimulatedNode, totalSeconds: number): readonly PendingRow[] {
+function nodeRows(expected: SolverNode, simulated: SimulatedNode, totalSeconds: number): readonly PendingRow[] {
   if (expected.arrivalsPerSecond === 0 && simulated.arrivalsPerSecond === 0) return [];
   const rareEventRate = RULE_OF_THREE / totalSeconds;
   const { exactness } = expected;

@@ -1,19 +1,23 @@
+import {
+  backlogRate,
+  type MeasuredRates,
+  measuredOutcome,
+  type TimeWindow,
+} from "#src/core/compile/simulation/measured-outcome.ts";
 import { toleratedShortfall } from "#src/core/compile/simulation/run-totals.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { SeriesPoint, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { describeCollapse, formatCollapse } from "./format-collapse.ts";
 
 /** Completed and offered request rates over a period of simulated time. */
-export interface Completion {
-  readonly offeredPerSecond: number;
-  readonly completedPerSecond: number;
-  readonly failedPerSecond: number;
+export interface Completion extends MeasuredRates {
   /** The growth rate of in-flight requests, or 0 if it's within sampling noise. */
   readonly backlogPerSecond: number;
-  /** Completed divided by offered, capped at 1. Null if no requests arrived. */
+  /** The share of requests that succeed. Null if none ended or piled up. */
   readonly fraction: number | null;
   /** If too few requests complete, names the larger cause: errors or backlog. */
   readonly status: "ok" | "failing" | "falling-behind";
@@ -29,23 +33,13 @@ interface RunCompletion {
   readonly journeys: readonly JourneyCompletion[];
 }
 
-type Rates = Pick<Completion, "offeredPerSecond" | "completedPerSecond" | "failedPerSecond" | "backlogPerSecond">;
-
-interface Sample extends Omit<Rates, "backlogPerSecond"> {
+interface Sample extends MeasuredRates {
   readonly id: string;
   readonly meanLatencyMs: number | null;
 }
 
-interface TimeWindow {
-  readonly startSeconds: number;
-  readonly seconds: number;
-  readonly replications: number;
-}
-
 export const statusLabels = { failing: "Failing", "falling-behind": "Falling behind" } as const;
 
-/** A Poisson count n has a standard deviation of √n, so a backlog below this multiple of √n can be noise. */
-const noiseDeviations = 3;
 export const maxRecentPoints = 10;
 /** During a run, the averaging window grows from `minPoints` to `maxPoints` samples until it has enough requests. */
 const liveWindow = { minPoints: 2, maxPoints: maxRecentPoints, requests: 1000 };
@@ -54,13 +48,16 @@ const maxNamedJourneys = 3;
 export function reportCompletion(report: SimulationReport): RunCompletion {
   const { journeys, replications, warmUp } = report;
   const seconds = measuredSecondsOf(report) / replications;
-  const samples = journeys.map(({ id, offeredPerSecond, completedPerSecond, backlogGrowthPerSecond, latencyMs }) => ({
-    id,
-    offeredPerSecond,
-    completedPerSecond,
-    failedPerSecond: Math.max(0, roundRate(offeredPerSecond - completedPerSecond - backlogGrowthPerSecond)),
-    meanLatencyMs: latencyMs.mean.value,
-  }));
+  const samples = journeys.map(
+    ({ id, offeredPerSecond, completedPerSecond, backlogGrowthPerSecond, latencyMs, outcome }) => ({
+      id,
+      offeredPerSecond,
+      completedPerSecond,
+      slowPerSecond: Math.min(completedPerSecond, outcome?.slowPerSecond ?? 0),
+      failedPerSecond: Math.max(0, roundRate(offeredPerSecond - completedPerSecond - backlogGrowthPerSecond)),
+      meanLatencyMs: latencyMs.mean.value,
+    }),
+  );
   return runCompletion(samples, { startSeconds: warmUp.seconds, seconds, replications });
 }
 
@@ -85,12 +82,13 @@ export function recentCompletion(points: readonly SeriesPoint[]): RunCompletion 
   while (count < liveWindow.maxPoints && requestsIn(count) < liveWindow.requests) count += 1;
   const recent = points.slice(-count);
   const samples = (recent.at(-1)?.journeys ?? []).map(({ id, latencyMs }, index) => {
-    const mean = (rate: keyof Omit<Rates, "backlogPerSecond">): number =>
+    const mean = (rate: keyof MeasuredRates): number =>
       sumBy(recent, ({ journeys }) => journeys[index]?.[rate] ?? 0) / recent.length;
     return {
       id,
       offeredPerSecond: mean("offeredPerSecond"),
       completedPerSecond: mean("completedPerSecond"),
+      slowPerSecond: mean("slowPerSecond"),
       failedPerSecond: mean("failedPerSecond"),
       meanLatencyMs: latencyMs.mean,
     };
@@ -102,56 +100,47 @@ export function recentCompletion(points: readonly SeriesPoint[]): RunCompletion 
 function runCompletion(samples: readonly Sample[], period: TimeWindow): RunCompletion {
   const journeys = samples.map((sample) => ({
     id: sample.id,
-    ...completionOf({ ...sample, backlogPerSecond: significantBacklog(sample, period) }),
+    ...completionOf(sample, backlogRate(sample, sample.meanLatencyMs, period)),
   }));
-  const total = completionOf({
-    offeredPerSecond: sumBy(journeys, (journey) => journey.offeredPerSecond),
-    completedPerSecond: sumBy(journeys, (journey) => journey.completedPerSecond),
-    failedPerSecond: sumBy(journeys, (journey) => journey.failedPerSecond),
-    backlogPerSecond: sumBy(journeys, (journey) => journey.backlogPerSecond),
-  });
+  const total = completionOf(
+    sumRates(samples),
+    sumBy(journeys, (journey) => journey.backlogPerSecond),
+  );
   const status =
     total.status === "ok" ? (journeys.find((journey) => journey.status !== "ok")?.status ?? "ok") : total.status;
   return { total: { ...total, status }, journeys };
 }
 
-function significantBacklog(sample: Sample, { startSeconds, seconds, replications }: TimeWindow): number {
-  const { offeredPerSecond, completedPerSecond, failedPerSecond, meanLatencyMs } = sample;
-  const growthPerSecond = offeredPerSecond - completedPerSecond - failedPerSecond;
-  // A run starts empty, so don't count the first rate × latency in-flight requests as backlog (Little's law).
-  const rampUp = offeredPerSecond * Math.max(0, (meanLatencyMs ?? 0) / 1000 - startSeconds);
-  const noise = noiseDeviations * Math.sqrt((offeredPerSecond * seconds) / replications);
-  return growthPerSecond * seconds > rampUp + noise ? growthPerSecond : 0;
-}
-
-function completionOf({ offeredPerSecond, completedPerSecond, failedPerSecond, backlogPerSecond }: Rates): Completion {
-  const tolerated = toleratedShortfall * offeredPerSecond;
-  const ended = completedPerSecond + failedPerSecond;
-  // Some requests are always in flight at the end of the window. Counting them would make a healthy run read 99.98%.
-  const base = backlogPerSecond === 0 && offeredPerSecond - ended < tolerated ? ended : offeredPerSecond;
-  const cause = failedPerSecond >= backlogPerSecond ? "failing" : "falling-behind";
+export function sumRates(journeys: readonly MeasuredRates[]): MeasuredRates {
   return {
-    offeredPerSecond,
-    completedPerSecond,
-    failedPerSecond,
-    backlogPerSecond,
-    fraction: base > 0 ? Math.min(1, completedPerSecond / base) : null,
-    status: failedPerSecond + backlogPerSecond > tolerated ? cause : "ok",
+    offeredPerSecond: sumBy(journeys, (journey) => journey.offeredPerSecond),
+    completedPerSecond: sumBy(journeys, (journey) => journey.completedPerSecond),
+    slowPerSecond: sumBy(journeys, (journey) => journey.slowPerSecond),
+    failedPerSecond: sumBy(journeys, (journey) => journey.failedPerSecond),
   };
 }
 
+export const successRateOf = (outcome: JourneyOutcome | null): number | null => outcome && 1 - sharesOf(outcome).failed;
+
+function completionOf(rates: MeasuredRates, backlogPerSecond: number): Completion {
+  const fraction = successRateOf(measuredOutcome(rates, backlogPerSecond));
+  const cause = rates.failedPerSecond >= backlogPerSecond ? "failing" : "falling-behind";
+  return { ...rates, backlogPerSecond, fraction, status: (fraction ?? 1) < 1 - toleratedShortfall ? cause : "ok" };
+}
+
 /** Returns text such as "Falling behind: 27% of requests completed". */
-function formatCompletion({ fraction, status }: Completion): string {
-  if (fraction === null) return "No requests arrived";
+function formatCompletion({ fraction, status, offeredPerSecond }: Completion): string {
+  if (fraction === null) return offeredPerSecond > 0 ? "No requests finished" : "No requests arrived";
   return `${status === "ok" ? "" : `${statusLabels[status]}: `}${formatPercent(fraction)} of requests completed`;
 }
 
 /** Lists the rates that `formatCompletion` summarizes and the affected journeys. */
 function describeCompletion(design: Design, { total, journeys }: RunCompletion): string {
-  const { offeredPerSecond, completedPerSecond, failedPerSecond, backlogPerSecond } = total;
+  const { offeredPerSecond, completedPerSecond, failedPerSecond, backlogPerSecond, slowPerSecond } = total;
+  const slow = slowPerSecond > 0 ? ` (${formatRate(slowPerSecond)} slow)` : "";
   const rates = [
     `Offered ${formatRateOf(offeredPerSecond)}`,
-    `completed ${formatRate(completedPerSecond)}`,
+    `completed ${formatRate(completedPerSecond)}${slow}`,
     ...(failedPerSecond > 0 ? [`failed ${formatRate(failedPerSecond)}`] : []),
     ...(backlogPerSecond > 0 ? [`backlog growth ${formatRate(backlogPerSecond)}`] : []),
   ].join(", ");

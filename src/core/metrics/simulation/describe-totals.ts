@@ -1,9 +1,9 @@
-import { backlogsOf } from "#src/core/compile/simulation/run-totals.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { RunTotals, SimulationReport } from "#src/core/results/simulation-report.ts";
-import { descending, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 
 type Fact = readonly [label: string, text: string];
 
@@ -11,17 +11,18 @@ const formatWhole = (count: number): string => (count > 0 && count < 1 ? "< 1" :
 const formatSeconds = (seconds: number): string => (seconds === 0 ? "0 s" : formatDurationMs(1000 * seconds));
 
 function formatFailed({ requests, failedRequests }: Pick<RunTotals, "requests" | "failedRequests">): string {
-  return formatPercent(Math.min(1, failedRequests / requests), { digits: 2 });
+  return formatShare(Math.min(1, failedRequests / requests));
 }
 
 /** Returns labeled facts about a whole run, and about each journey with errors, most failed requests first. */
 export function describeTotals(
   design: Design,
-  { totals, series }: SimulationReport,
+  { totals }: SimulationReport,
 ): Record<"run" | "journeys", readonly Fact[]> {
   const { requests, failedRequests, worstPeriod: worst, peakBacklog: peak, recoveredAtSeconds } = totals;
   const failed = `${formatWhole(failedRequests)} of ${formatWhole(requests)}`;
   const run: Fact[] = [["Failed requests", failedRequests > 0 ? `${failed} (${formatFailed(totals)})` : failed]];
+  if (totals.slowRequests > 0) run.push(["Slow requests", formatWhole(totals.slowRequests)]);
   if (totals.deadLetters > 0) run.push(["Dead-lettered messages", formatWhole(totals.deadLetters)]);
   if (totals.lostMessages > 0) run.push(["Lost messages", formatWhole(totals.lostMessages)]);
   if (worst !== null)
@@ -40,7 +41,7 @@ export function describeTotals(
       "Recovered",
       recoveredAtSeconds === null ? "not by the end of the run" : `at ${formatSeconds(recoveredAtSeconds)}`,
     ]);
-  const queued = sumBy(series.slice(-1).flatMap(backlogsOf), (node) => node.queueLength);
+  const queued = totals.backlogAtEnd;
   if (queued > 0) run.push(["Still queued", `${formatWhole(queued)} at the end, so more may fail`]);
   const journeys = totals.journeys
     .filter((journey) => journey.failedRequests > 0)

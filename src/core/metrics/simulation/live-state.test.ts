@@ -77,23 +77,20 @@ describe("live simulation state", () => {
     const run = [1000, 1000, 400, 400].map((completedPerSecond, second) =>
       seriesPoint(second, { journeys: [journeyPoint("read", { completedPerSecond })] }),
     );
-    expect(liveStateAt(run, [], 2000).total).toMatchObject({ status: "ok", successRate: 1 });
+    expect(liveStateAt(run, [], 2000).total).toMatchObject({ status: "ok", outcome: { okPerSecond: 1000 } });
     expect(liveStateAt(run, [], 4000).total).toMatchObject({
       status: "falling-behind",
-      errorRate: 0,
-      successRate: 0.4,
+      outcome: { failedPerSecond: 600 },
     });
   });
 
   test.each([
-    ["keeps the analyzed bottleneck if another component is only slightly busier", 0.75, 0.72, "db"],
-    ["moves the bottleneck to a much busier component", 0.9, 0.6, "api"],
-    ["moves the bottleneck away from an idle component", 0.4, 0, "api"],
-    ["blames the overloaded dependency instead of the caller that it blocks", 5, 3, "db"],
-  ])("%s", (_name, api, db, expected) => {
-    const nodes = [nodePoint("api", { offeredUtilization: api }), nodePoint("db", { offeredUtilization: db })];
-    const edges = new Map([["e", { id: "e", source: "api", target: "db" }]]);
-    const live = liveStateAt([seriesPoint(0, { nodes })], [], 1000, undefined, { edges, analyzedBottleneck: "db" });
+    ["keeps the analyzed bottleneck while nothing is overloaded", "busy", 0.9, 0.6, "db"],
+    ["moves the bottleneck to an overloaded component", "overloaded", 1.2, 0.6, "api"],
+    ["blames the overloaded dependency instead of the caller that it blocks", "blocked", 5, 3, "db"],
+  ] as const)("%s", (_name, state, api, db, expected) => {
+    const nodes = [nodePoint("api", { state, offeredUtilization: api }), nodePoint("db", { offeredUtilization: db })];
+    const live = liveStateAt([seriesPoint(0, { nodes })], [], 1000, undefined, "db");
     expect(live.bottleneck).toBe(expected);
   });
 });

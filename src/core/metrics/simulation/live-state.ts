@@ -1,9 +1,8 @@
-import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { componentState } from "#src/core/results/component-state.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
-import { appendTo, descending, findById, lookUpAll, sameMembers } from "#src/core/util/collections.ts";
-import { reachableFrom } from "#src/core/util/graph.ts";
+import { findById, maxBy, sameMembers } from "#src/core/util/collections.ts";
 import { firstInteger, ratioOrZero } from "#src/core/util/numbers.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { type LiveJourney, type LiveTraffic, secondsPerPoint, trafficAt } from "./live-traffic.ts";
@@ -29,6 +28,7 @@ export interface LiveState {
   readonly cutEdges: ReadonlySet<string>;
   readonly journeys: ReadonlyMap<string, LiveJourney>;
   readonly total: LiveTraffic;
+  /** The analysis's bottleneck, unless a component is overloaded now. */
   readonly bottleneck: string | null;
 }
 
@@ -52,7 +52,7 @@ export function liveStateAt(
   events: readonly SimulationLogEntry[],
   atMs: number,
   previous: LiveState = emptyState,
-  context: BottleneckContext = { edges: new Map(), analyzedBottleneck: null },
+  analyzedBottleneck: string | null = null,
 ): LiveState {
   const pointIndex = pointIndexAt(points, atMs);
   const point = points[pointIndex];
@@ -71,7 +71,7 @@ export function liveStateAt(
     edgeRates: new Map(point.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond])),
     cutEdges: sameMembers(previous.cutEdges, cut) ? previous.cutEdges : cut,
     ...trafficAt(points, pointIndex),
-    bottleneck: findLiveBottleneck(nodes, context),
+    bottleneck: mostOverloaded(nodes) ?? analyzedBottleneck,
   };
 }
 
@@ -106,6 +106,7 @@ function nodesAt(
     // The interval can predate the failure, so don't report its work.
     const failure = since !== undefined && {
       isDown: true,
+      state: componentState({ utilization: 0, isDown: true }),
       downForSeconds: Math.max(0, Math.floor(endSeconds - since)),
       utilization: 0,
       offeredUtilization: null,
@@ -163,45 +164,12 @@ export function shardsDownOf({ instancesUp, instancesDown }: LiveNode, shards: n
   return instancesDown === 0 ? 0 : Math.floor((shards * instancesDown) / (instancesUp + instancesDown));
 }
 
-export function isLiveOverloaded({ offeredUtilization }: Pick<LiveNode, "offeredUtilization">): boolean {
-  return offeredUtilization !== null && offeredUtilization >= 1;
+/** Returns the fraction of the busiest instance or of the quota that's in use. Null without active servers. */
+export function busyFraction({ offeredUtilization }: Pick<LiveNode, "offeredUtilization">): number | null {
+  return offeredUtilization && Math.min(1, offeredUtilization);
 }
 
-interface BottleneckContext {
-  readonly edges: Design["edges"];
-  readonly analyzedBottleneck: string | null;
-}
-
-type Loads = ReadonlyMap<string, { readonly offeredUtilization: number | null }>;
-
-/** Another component must be this much busier to replace the analyzed bottleneck, so that noise doesn't move it. */
-const minLead = 0.1;
-
-/**
- * Returns the bottleneck at one point in a simulation. An overloaded component blocks the threads of its callers, so
- * among overloaded components, it's the busiest one that doesn't call another.
- */
-function findLiveBottleneck(nodes: Loads, { edges, analyzedBottleneck }: BottleneckContext): string | null {
-  const loadOf = (id: string | null): number => nodes.get(id ?? "")?.offeredUtilization ?? -1;
-  const ranked = [...nodes.keys()].filter((id) => !isDerivedId(id) && loadOf(id) >= 0).sort(descending(loadOf));
-  const [busiest = null] = ranked;
-  const overloaded = ranked.filter((id) => loadOf(id) >= 1);
-  if (overloaded.length > 0) {
-    const callers = findCallers(overloaded, edges);
-    return overloaded.find((id) => !callers.has(id)) ?? busiest;
-  }
-  const analyzedLoad = loadOf(analyzedBottleneck);
-  // A failure upstream can leave the analyzed bottleneck idle, so twice its load also replaces it.
-  const threshold = Math.max(Math.min(utilizationTarget, 2 * analyzedLoad), analyzedLoad + minLead);
-  const isReplaced = analyzedLoad < 0 || loadOf(busiest) > threshold;
-  return isReplaced ? busiest : analyzedBottleneck;
-}
-
-/** Returns the nodes that call any of the targets, directly or through other nodes. */
-function findCallers(targets: readonly string[], edges: Design["edges"]): ReadonlySet<string> {
-  const sourcesByTarget = new Map<string, string[]>();
-  for (const { source, target, drawnOnly } of edges.values()) {
-    if (drawnOnly !== true) appendTo(sourcesByTarget, target, source);
-  }
-  return reachableFrom(lookUpAll(sourcesByTarget, targets), (id) => sourcesByTarget.get(id));
+function mostOverloaded(nodes: LiveState["nodes"]): string | undefined {
+  const overloaded = [...nodes].filter(([id, node]) => !isDerivedId(id) && isOverloaded(node));
+  return maxBy(overloaded, ([, node]) => node.offeredUtilization ?? 0)?.[0];
 }

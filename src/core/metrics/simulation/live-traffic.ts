@@ -1,14 +1,13 @@
+import { type MeasuredRates, measuredOutcome, unfinishedRate } from "#src/core/compile/simulation/measured-outcome.ts";
+import { isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
-import { type Completion, maxRecentPoints, recentCompletion } from "./completion-rate.ts";
+import { type Completion, maxRecentPoints, recentCompletion, sumRates } from "./completion-rate.ts";
 
 export interface LiveTraffic {
   readonly offeredPerSecond: number;
   readonly successfulPerSecond: number;
-  /** Failed requests divided by offered requests, capped at 1. Requests that pile up in queues aren't errors. */
-  readonly errorRate: number;
-  /** Successful requests divided by offered requests. Null if none arrived. */
-  readonly successRate: number | null;
+  /** Null if no request ended or piled up. */
+  readonly outcome: JourneyOutcome | null;
   /** "falling-behind" means that requests pile up instead of failing. */
   readonly status: Completion["status"];
 }
@@ -23,9 +22,10 @@ export interface LiveJourney extends LiveTraffic {
 /** With fewer requests, one slow request sets an interval's p99, so it must stay high for up to this many points. */
 const confirmation = { requests: 500, maxPoints: 5 };
 
-export const isJourneyDown = ({ successRate, status }: LiveTraffic): boolean => successRate === 0 && status !== "ok";
+export const isJourneyDown = ({ outcome, status }: LiveTraffic): boolean =>
+  outcome !== null && isDown(outcome) && status !== "ok";
 
-type Rates = Pick<Completion, "offeredPerSecond" | "completedPerSecond" | "failedPerSecond">;
+export const liveFailedShare = ({ outcome }: LiveTraffic): number => (outcome === null ? 0 : sharesOf(outcome).failed);
 
 /** Returns the length of each point's interval. It's a guess until there are two points. */
 export function secondsPerPoint([first, second]: readonly SeriesPoint[]): number {
@@ -39,14 +39,8 @@ export function trafficAt(
 ): { readonly total: LiveTraffic; readonly journeys: ReadonlyMap<string, LiveJourney> } {
   const recent = recentCompletion(points.slice(Math.max(0, pointIndex + 1 - maxRecentPoints), pointIndex + 1));
   const journeys = points[pointIndex]?.journeys ?? [];
-  const sum = (rate: keyof Rates): number => sumBy(journeys, (journey) => journey[rate]);
-  const totalRates = {
-    offeredPerSecond: sum("offeredPerSecond"),
-    completedPerSecond: sum("completedPerSecond"),
-    failedPerSecond: sum("failedPerSecond"),
-  };
   return {
-    total: toTraffic(totalRates, recent.total),
+    total: toTraffic(sumRates(journeys), recent.total),
     journeys: new Map(
       journeys.map((journey, index) => [
         journey.id,
@@ -69,15 +63,7 @@ function sustainedP99Of(points: readonly SeriesPoint[], pointIndex: number, jour
   return Math.max(Math.min(...p99s), at(0)?.latencyMs.p50 ?? 0);
 }
 
-function toTraffic(rates: Rates, { status, backlogPerSecond }: Completion): LiveTraffic {
-  const { offeredPerSecond, completedPerSecond, failedPerSecond } = rates;
-  // Unless requests pile up, those still in flight would make a healthy second read as 99.7% or 100.3%.
-  const base = backlogPerSecond === 0 ? completedPerSecond + failedPerSecond : offeredPerSecond;
-  return {
-    offeredPerSecond,
-    successfulPerSecond: completedPerSecond,
-    errorRate: failedPerSecond === 0 ? 0 : Math.min(1, failedPerSecond / base),
-    successRate: base > 0 ? Math.min(1, completedPerSecond / base) : null,
-    status,
-  };
+function toTraffic(rates: MeasuredRates, { status, backlogPerSecond }: Completion): LiveTraffic {
+  const outcome = measuredOutcome(rates, backlogPerSecond > 0 ? unfinishedRate(rates) : 0);
+  return { offeredPerSecond: rates.offeredPerSecond, successfulPerSecond: rates.completedPerSecond, outcome, status };
 }

@@ -10,8 +10,8 @@ import { withWhatIf } from "#src/core/compile/simulation/simulation-timeline.ts"
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
+import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { definedFields, totalsBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
@@ -102,7 +102,10 @@ function comparisonOf(run: DesignRun, report: SimulationReport): SimulationCompa
   if (!prepared.ok) return { rows: [], withoutTheory: prepared.problem[0]?.message ?? "" };
   const analytic = reportAt(prepared.value, plan.load, { mayBePending: true, pathsOf: [] });
   if (analytic.omitted !== undefined) return { rows: [], withoutTheory: formatOmissions(design, analytic.omitted) };
-  return { rows: compareWithAnalyticModel(withoutFanOutResidence(design, analytic), report), withoutTheory: null };
+  return {
+    rows: compareWithAnalyticModel(withoutFanOutResidence(design, withSolverFields(analytic)), report),
+    withoutTheory: null,
+  };
 }
 
 function scenarioStateOf({
@@ -123,7 +126,7 @@ function scenarioStateOf({
  * Clears the latency of nodes where one call fans out to several instances. The analysis times each instance and the
  * simulator times the whole call, so the two aren't comparable.
  */
-function withoutFanOutResidence(design: Design, report: AnalysisReport): AnalysisReport {
+function withoutFanOutResidence(design: Design, report: SolverReport): SolverReport {
   const calls = totalsBy(
     report.edges,
     ({ id }) => design.edges.get(id)?.target,

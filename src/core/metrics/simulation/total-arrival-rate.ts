@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 /**
@@ -7,7 +8,7 @@ import { sumBy } from "#src/core/util/collections.ts";
  * that each request reaches half of the components.
  */
 export function totalArrivalRate({ journeys, nodes }: Design, report: AnalysisReport | null): number {
-  if (report !== null) return sumBy(report.nodes, ({ arrivalsPerSecond }) => arrivalsPerSecond);
+  if (report !== null) return sumBy(withSolverFields(report).nodes, ({ arrivalsPerSecond }) => arrivalsPerSecond);
   let perSecond = 0;
   for (const { ratePerSecond = 0 } of journeys.values()) perSecond += ratePerSecond;
   return (perSecond * nodes.size) / 2;

@@ -1,11 +1,14 @@
+import { isBacklog } from "#src/core/compile/simulation/run-totals.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
-import { isLiveOverloaded, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import { busyFraction, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import {
   isJourneyDown,
   type LiveJourney,
   type LiveTraffic,
+  liveFailedShare,
   trafficAt,
 } from "#src/core/metrics/simulation/live-traffic.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
@@ -28,6 +31,9 @@ export interface LiveChartData {
   readonly reference: { readonly label: string; readonly values: readonly number[] } | null;
   readonly formatTick: (value: number) => string;
 }
+
+const formatCountTick = (count: number): string =>
+  count >= 1000 && count < 1e6 ? `${formatCount(count / 1000)}k` : formatCount(count);
 
 const trafficByPoint = new WeakMap<SeriesPoint, ReturnType<typeof trafficAt>>();
 
@@ -54,7 +60,7 @@ export function successChart(points: readonly SeriesPoint[]): LiveChartData {
       label: now?.status === "falling-behind" ? "Offered (queues grow)" : "Offered",
       values: totals.map(({ offeredPerSecond }) => offeredPerSecond),
     },
-    formatTick: (rate) => (rate >= 1000 && rate < 1e6 ? `${formatCount(rate / 1000)}k` : formatCount(rate)),
+    formatTick: formatCountTick,
   };
 }
 
@@ -76,10 +82,11 @@ interface ChartedJourney {
 export function latencyChart(points: readonly SeriesPoint[], { id, name, sloMs }: ChartedJourney): LiveChartData {
   const history = trafficSeries(points).map(({ journeys }) => journeys.get(id));
   const now = history.at(-1);
-  const isAlert = ({ p99Ms, sustainedP99Ms, status, errorRate }: LiveJourney): boolean => {
+  const isAlert = (journey: LiveJourney): boolean => {
+    const { p99Ms, sustainedP99Ms, status } = journey;
     if (p99Ms === null) return status !== "ok";
     // Failed requests count against the SLO, so more than 1% of them misses it.
-    return sloMs === null ? status === "falling-behind" : sustainedP99Ms > sloMs || errorRate > 0.01;
+    return sloMs === null ? status === "falling-behind" : sustainedP99Ms > sloMs || liveFailedShare(journey) > 0.01;
   };
   return {
     title: name === null ? "p99 latency" : `p99 latency, ${name}`,
@@ -97,18 +104,35 @@ function describeSample({ p99Ms, sustainedP99Ms, status }: LiveJourney, sloMs: n
   return p99Ms > sloMs && sustainedP99Ms <= sloMs ? "(few requests)" : "";
 }
 
-/** Charts a component's offered utilization. For a database, it's the higher of the primaries' and the replicas'. */
-export function utilizationChart(points: readonly SeriesPoint[], id: string, name: string | null): LiveChartData {
-  const indices = [id, replicaSetId(id)].map((each) => points[0]?.nodes.findIndex((node) => node.id === each) ?? -1);
+/** Charts the requests or messages that wait for a component. */
+export function backlogChart(points: readonly SeriesPoint[], id: string, name: string): LiveChartData {
+  const index = points[0]?.nodes.findIndex((node) => node.id === id) ?? -1;
   const samples = points.map(({ nodes }): ChartSample => {
-    const loads = indices.flatMap((index) => nodes[index]?.offeredUtilization ?? []);
-    const value = loads.length === 0 ? null : Math.max(...loads);
-    return { value, isAlert: value !== null && value >= 1 };
+    const node = nodes[index];
+    return { value: node ? Math.round(node.queueLength) : null, isAlert: node !== undefined && isBacklog(node) };
   });
   return {
-    title: name === null ? "Utilization" : `${name} utilization`,
+    title: `${name} backlog`,
+    valueText: formatCount(samples.at(-1)?.value ?? null),
+    note: "queued",
+    samples,
+    reference: null,
+    formatTick: formatCountTick,
+  };
+}
+
+/** Charts how busy a component is. For a database, it's the higher of the primaries' and the replicas'. */
+export function busyChart(points: readonly SeriesPoint[], id: string, name: string | null): LiveChartData {
+  const indices = [id, replicaSetId(id)].map((each) => points[0]?.nodes.findIndex((node) => node.id === each) ?? -1);
+  const samples = points.map(({ nodes }): ChartSample => {
+    const tiers = indices.flatMap((index) => nodes[index] ?? []);
+    const loads = tiers.flatMap((node) => busyFraction(node) ?? []);
+    return { value: loads.length === 0 ? null : Math.max(...loads), isAlert: tiers.some(isOverloaded) };
+  });
+  return {
+    title: name ?? "Bottleneck",
     valueText: formatUtilization(samples.at(-1)?.value ?? null),
-    note: "",
+    note: "busy",
     samples,
     reference: { label: "Capacity", values: [1] },
     formatTick: (fraction) => (fraction === 0 ? "0" : `${formatCount(fraction * 100)}%`),
@@ -118,6 +142,6 @@ export function utilizationChart(points: readonly SeriesPoint[], id: string, nam
 /** Returns the overloaded component to chart. A new bottleneck doesn't replace one that has a longer queue. */
 export function overloadToChart({ bottleneck, nodes }: LiveState, charted: string | null): string | null {
   const node = nodes.get(bottleneck ?? "");
-  if (node === undefined || !isLiveOverloaded(node)) return charted;
+  if (node === undefined || !isOverloaded(node)) return charted;
   return node.queueLength >= Math.floor(nodes.get(charted ?? "")?.queueLength ?? 0) ? bottleneck : charted;
 }

@@ -4,10 +4,11 @@ import { journeyPoint, nodePoint, seriesPoint } from "#tests/support/series-poin
 import { failurePeriods } from "./failure-periods.ts";
 import { fitAxis, referenceLabelAnchor, splitLine } from "./live-chart.tsx";
 import {
+  backlogChart,
+  busyChart,
   latencyChart,
   overloadToChart,
   successChart,
-  utilizationChart,
   worstJourneyTraffic,
 } from "./live-chart-data.ts";
 
@@ -58,12 +59,20 @@ describe("live charts", () => {
     const points = [{ completedPerSecond: 0, failedPerSecond: 1000 }, {}, {}, {}].map((overrides, second) =>
       seriesPoint(second, { journeys: [journeyPoint("read", overrides)] }),
     );
-    expect(worstJourneyTraffic(points).get("read")?.successRate).toBe(0);
+    expect(worstJourneyTraffic(points).get("read")?.outcome?.failedPerSecond).toBe(1000);
   });
 
-  test("utilization exceeds 100% and uses a database's replicas if they're busier", () => {
+  test("the busy chart stops at 100% and uses a database's replicas if they're busier", () => {
     const nodes = [nodePoint("db", { utilization: 0.4 }), nodePoint("db/replicas", { offeredUtilization: 2.98 })];
-    expect(utilizationChart([seriesPoint(0, { nodes })], "db", "DB").valueText).toBe("298%");
+    expect(busyChart([seriesPoint(0, { nodes })], "db", "DB").valueText).toBe("100%");
+  });
+
+  test("the backlog chart turns red once a queue is a backlog", () => {
+    const points = [3, 5000].map((queueLength, second) =>
+      seriesPoint(second, { nodes: [nodePoint("api"), nodePoint("worker", { queueLength })] }),
+    );
+    const chart = backlogChart(points, "worker", "Worker");
+    expect([chart.title, chart.valueText, alerts(chart)]).toEqual(["Worker backlog", "5,000", [false, true]]);
   });
 
   test.each([

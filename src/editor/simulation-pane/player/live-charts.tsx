@@ -13,10 +13,11 @@ import type { FailurePeriod } from "./failure-periods.ts";
 import styles from "./live-chart.module.css";
 import { LiveChart } from "./live-chart.tsx";
 import {
+  backlogChart,
+  busyChart,
   latencyChart,
   overloadToChart,
   successChart,
-  utilizationChart,
   worstJourneyTraffic,
 } from "./live-chart-data.ts";
 
@@ -30,7 +31,8 @@ export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveCha
   const live = useUi(playbackSlice, (state) => state.live);
   const allPoints = useShownRun((run) => run.points) ?? [];
   const fixedDesign = useShownRun((run) => run.config.fixedDesign);
-  const selectedJourney = useUi(selectedJourneySlice);
+  const expected = useShownRun((run) => run.config.expected);
+  const selectedJourney = useUi(selectedJourneySlice) ?? expected?.journey ?? null;
   const design = useSession((state) => fixedDesign ?? state.design);
   const report = useReport();
   const bottleneck = useChartedBottleneck(live) ?? (report === null ? null : bottleneckOf(report));
@@ -42,15 +44,17 @@ export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveCha
     name: design.journeys.size > 1 ? journeyName(design, journeyId) : null,
     sloMs: design.journeys.get(journeyId)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms ?? null,
   };
+  const backlogNode = allPoints[0]?.nodes.find(({ id }) => id === expected?.backlogNode)?.id;
+  const componentChart =
+    backlogNode === undefined
+      ? busyChart(points, bottleneck ?? "", bottleneck === null ? null : nodeName(design, bottleneck))
+      : backlogChart(points, backlogNode, nodeName(design, backlogNode));
   const axis = { periods, totalMs, pointMs: secondsPerPoint(allPoints) * 1000 };
   return (
     <div className={styles["charts"]}>
       <LiveChart {...axis} data={successChart(points)} />
       <LiveChart {...axis} data={latencyChart(points, journey)} />
-      <LiveChart
-        {...axis}
-        data={utilizationChart(points, bottleneck ?? "", bottleneck === null ? null : nodeName(design, bottleneck))}
-      />
+      <LiveChart {...axis} data={componentChart} />
     </div>
   );
 });

@@ -4,6 +4,7 @@ import { effectScenarios } from "#src/core/compile/scenario.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
+import { describeDifferences } from "#src/core/metrics/simulation/expected-run.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
@@ -54,10 +55,26 @@ export function Player({ onClose }: { readonly onClose: () => void }) {
         </div>
       </div>
       <LiveCharts periods={periods} totalMs={totalMs} />
+      <AnswerNote />
       <RunSummary />
       <PlayerAnnouncer />
     </section>
   );
+}
+
+/** Says how the run differs from the what-if answer that it plays, until the user changes either. */
+function AnswerNote() {
+  const note = useShownRun(({ config, effects }) => {
+    const { expected } = config;
+    return expected && !expected.isOutdated && effects === config.effects
+      ? describeDifferences(expected, config).join(" ")
+      : "";
+  });
+  return note ? (
+    <div role="note" className={styles["summary"]}>
+      {note}
+    </div>
+  ) : null;
 }
 
 const toastGap = 24;

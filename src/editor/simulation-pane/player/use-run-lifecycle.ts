@@ -60,6 +60,7 @@ function restartOrStop(session: Session, changed: "design" | "load"): void {
 function restart(session: Session, { config, effects }: SimulationRun): void {
   const design = session.getDesign();
   const { scenarioId = "", recoveryMs = 0 } = config;
-  if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, recoveryMs);
-  else simulate(session, pruneWhatIfEffects(design, effects), { recoveryMs });
+  const expected = config.expected && { ...config.expected, isOutdated: true };
+  if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, expected);
+  else simulate(session, pruneWhatIfEffects(design, effects), { expected, recoveryMs });
 }

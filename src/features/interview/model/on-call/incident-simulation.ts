@@ -1,9 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { measuredOutcome } from "#src/core/compile/simulation/measured-outcome.ts";
 import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
 import { seriesPoints } from "#src/core/compile/simulation/simulation-series.ts";
 import { timelineOf } from "#src/core/compile/simulation/simulation-timeline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import type { ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
@@ -77,10 +79,13 @@ export class IncidentSimulation {
       });
     }
     const journeys = new Map<string, JourneySample>();
-    for (const { id, offeredPerSecond, completedPerSecond, failedPerSecond, latencyMs } of point?.journeys ?? []) {
-      const ended = completedPerSecond + failedPerSecond;
-      const isStuck = ended === 0 && offeredPerSecond >= 1;
-      journeys.set(id, { errorRate: isStuck ? 1 : ended === 0 ? 0 : failedPerSecond / ended, p99Ms: latencyMs.p99 });
+    for (const journey of point?.journeys ?? []) {
+      const isStuck = journey.completedPerSecond === 0 && journey.offeredPerSecond >= 1;
+      const outcome = measuredOutcome(journey, isStuck ? journey.offeredPerSecond : 0);
+      journeys.set(journey.id, {
+        errorRate: outcome === null ? 0 : sharesOf(outcome).failed,
+        p99Ms: journey.latencyMs.p99,
+      });
     }
     return { journeys, nodes: nodeSamples };
   }

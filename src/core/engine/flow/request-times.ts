@@ -1,10 +1,12 @@
-import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
+import type { CallSite, Program, Station } from "../model/analysis-model.ts";
 
 /** The outcome and latency of a step for a request that starts now. */
 export interface Timing {
   readonly success: number;
+  /** The fraction of the successes that wait in a backlog. */
+  readonly slow: number;
   /** Until it succeeds or fails. */
   readonly meanMs: number;
   /** For a success: the mean time without backlogs, and the first two moments of the time in them. */
@@ -16,12 +18,19 @@ export interface Timing {
 export interface TimingSource {
   ofCall(call: number): Timing;
   ofLimiter(limiter: number): Timing;
+  /** Replaces the model's hit ratio for the cache that a call reads. */
+  hitRatioOf?(call: number): number | null;
   /** `service` is the time from when the step gets a server. */
   ofQueue(step: Program & { readonly op: "work" | "hold" }, service: Timing): Timing;
 }
 
+/** A queue with a limit on its length or its wait has a steady latency, so no solver counts its requests as slow. */
+export function queuesWithoutBound({ queueLimit, patienceMs, maxWaitMs }: Station): boolean {
+  return queueLimit === null && patienceMs === null && maxWaitMs === undefined;
+}
+
 export function fixedTiming(ms: number, success = 1): Timing {
-  return { success, meanMs: ms, baseMs: ms, waitMs: 0, waitMs2: 0 };
+  return { success, slow: 0, meanMs: ms, baseMs: ms, waitMs: 0, waitMs2: 0 };
 }
 
 export const noTime = fixedTiming(0);
@@ -30,6 +39,7 @@ export function followedBy(first: Timing, second: Timing): Timing {
   if (first === noTime || second === noTime) return first === noTime ? second : first;
   return {
     success: first.success * second.success,
+    slow: 1 - (1 - first.slow) * (1 - second.slow),
     meanMs: first.meanMs + first.success * second.meanMs,
     baseMs: first.baseMs + second.baseMs,
     waitMs: first.waitMs + second.waitMs,
@@ -39,16 +49,25 @@ export function followedBy(first: Timing, second: Timing): Timing {
 
 function oneOf(options: readonly (readonly [probability: number, Timing])[]): Timing {
   let [success, meanMs, baseMs, waitMs, waitMs2] = [0, 0, 0, 0, 0];
+  let slow = 0;
   for (const [probability, timing] of options) {
     const weight = probability * timing.success;
     success += weight;
+    slow += weight * timing.slow;
     meanMs += probability * timing.meanMs;
     baseMs += weight * timing.baseMs;
     waitMs += weight * timing.waitMs;
     waitMs2 += weight * timing.waitMs2;
   }
   const scale = ratioOrZero(1, success);
-  return { success, meanMs, baseMs: baseMs * scale, waitMs: waitMs * scale, waitMs2: waitMs2 * scale };
+  return {
+    success,
+    slow: slow * scale,
+    meanMs,
+    baseMs: baseMs * scale,
+    waitMs: waitMs * scale,
+    waitMs2: waitMs2 * scale,
+  };
 }
 
 function repeated(once: Timing, count: number): Timing {
@@ -60,6 +79,7 @@ function repeated(once: Timing, count: number): Timing {
   const success = once.success ** count;
   return {
     success,
+    slow: 1 - Math.max(0, 1 - once.slow) ** count,
     meanMs: once.meanMs * (once.success < 1 - 1e-9 ? (1 - success) / (1 - once.success) : count),
     baseMs: count * once.baseMs,
     waitMs: count * once.waitMs,
@@ -86,7 +106,8 @@ export function timingOf(program: Program, source: TimingSource): Timing {
       const fastestFirst = program.branches.map(of).sort(ascending(({ meanMs }) => meanMs));
       if (program.needed !== null)
         return fastestFirst.filter(({ success }) => success > 0)[program.needed - 1] ?? fixedTiming(0, 0);
-      return { ...(fastestFirst.at(-1) ?? noTime), success: fastestFirst.reduce(followedBy, noTime).success };
+      const { success, slow } = fastestFirst.reduce(followedBy, noTime);
+      return { ...(fastestFirst.at(-1) ?? noTime), success, slow };
     }
     case "choice":
       return oneOf(program.options.map(({ probability, step }) => [probability, of(step)]));
@@ -94,16 +115,21 @@ export function timingOf(program: Program, source: TimingSource): Timing {
       return oneOf(program.options.map(({ fraction, step }) => [fraction, of(step)]));
     case "repeat":
       return repeated(of(program.step), program.meanCalls);
-    case "lookup":
+    case "lookup": {
+      const hitRatio = source.hitRatioOf?.(program.callOnHit) ?? program.hitRatio;
       return oneOf([
-        [program.hitRatio, followedBy(source.ofCall(program.callOnHit), of(program.hit))],
-        [1 - program.hitRatio, followedBy(source.ofCall(program.callOnMiss), of(program.miss))],
+        [hitRatio, followedBy(source.ofCall(program.callOnHit), of(program.hit))],
+        [1 - hitRatio, followedBy(source.ofCall(program.callOnMiss), of(program.miss))],
       ]);
+    }
     case "fallback": {
       const attempt = of(program.attempt);
       return oneOf([
         [attempt.success, { ...attempt, success: 1 }],
-        [1 - attempt.success, followedBy(fixedTiming(attempt.meanMs), of(program.otherwise))],
+        [
+          1 - attempt.success,
+          followedBy({ ...fixedTiming(attempt.meanMs), slow: attempt.slow }, of(program.otherwise)),
+        ],
       ]);
     }
     case "reject":
@@ -138,6 +164,7 @@ export function attemptOf(
     timeouts,
     timing: {
       success: success * (1 - timeouts),
+      slow: Math.min(1, inTime * timing.slow),
       meanMs: Math.min(meanMs, timeoutMs, cutMs),
       baseMs: Math.min(baseMs, timeoutMs),
       waitMs: inTime * waitMs,

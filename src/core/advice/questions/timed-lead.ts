@@ -1,0 +1,148 @@
+import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { describeOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
+import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
+import { capitalize, formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
+import { describeEffect } from "#src/core/what-if/format-effect.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { isWorse } from "#src/core/what-if/outcome-change.ts";
+import { mainCause } from "./timed-causes.ts";
+import { alreadyFails, failedShareOf, mostSlowed } from "./timed-rows.ts";
+
+const duration = (ms: number): string => formatDurationMs(ms, { digits });
+const count = (amount: number): string => formatCount(amount, { digits });
+
+interface SteadyFacts {
+  /** The outage table's result, if the question is one outage. */
+  readonly outage: Consequence | null;
+  readonly hasFallbacks: boolean;
+}
+
+/** States what happens to requests and its main cause, and then the totals. */
+export function timedLead(
+  state: SolvedState,
+  effects: readonly ScenarioEffect[],
+  timed: TimedResult,
+  { outage, hasFallbacks }: SteadyFacts,
+): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
+  const { design } = state;
+  const { impact, usual } = timed;
+  const quote = outage && quoteOutage(design, outage, impact.durationMs);
+  const errors = quote?.text ?? describeErrors(design, impact, outage !== null);
+  const losses = describeLosses(impact);
+  const recovery = describeRecovery(design, impact);
+  const aftermath = [...losses, ...recovery];
+  const outcome = isSevere(impact) ? "bad" : "warning";
+  const lead = (result: string, cause: string | null, rest: readonly string[] = []): ReturnType<typeof timedLead> => {
+    const more = rest.length > 0 ? ` ${capitalize(joinWithAnd(rest))}.` : "";
+    if (cause === null) return { outcome, result: `${result}.`, reason: more.trim() };
+    return { outcome, result, reason: `because ${cause}.${more}` };
+  };
+  if (errors !== null) {
+    const cause = mainCause(state, effects, timed, { phase: quote?.phase });
+    const brief = quote?.phase === "lasting" && (outage?.transition ?? outage?.interruption);
+    const scope = brief ? `with the extra errors of the first ${duration(brief.lastsMs)}` : "in total";
+    const totals = quote && impact.failedRequests > 1 ? [`${scope}, ${describeCount(impact)}`] : [];
+    return lead(capitalize(errors), cause, [...totals, ...aftermath]);
+  }
+  const [none, near] = impact.failedRequests > 1 ? ["Almost no", "near"] : ["No", "at"];
+  const usualShare = formatShare(sharesOf(impact.before).failed);
+  const unchanged = alreadyFails(impact) ? `The error rate stays ${near} ${usualShare}` : `${none} requests fail`;
+  const slowdown = slowdownOf(state, timed);
+  const fallbacks = hasFallbacks ? ["some calls fall back"] : [];
+  if (slowdown !== null) {
+    const cause = mainCause(state, effects, timed, { slowedJourney: mostSlowed(state, impact)?.id });
+    return lead(`${unchanged}, but ${joinWithAnd([slowdown, ...fallbacks])}`, cause, aftermath);
+  }
+  const backlog = impact.peakBacklog > 0 ? [`the backlog reaches ${count(impact.peakBacklog)}`] : [];
+  const others = [...losses, ...backlog, ...fallbacks, ...recovery];
+  if (others.length > 0) return lead(`${unchanged}, but ${joinWithAnd(others)}`, mainCause(state, effects, timed));
+  const failures = effects.filter(({ type }) => type !== "traffic").map((effect) => describeEffect(design, effect));
+  const isBehind = usual.growing.length > 0 || isBacklogged(impact.before);
+  const noBacklog = isBehind ? "and no new backlog builds up." : "and no backlog builds up.";
+  return {
+    outcome: alreadyFails(impact) || isBehind || impact.isRelieved ? "warning" : "good",
+    result: unchanged,
+    reason: failures.length > 0 ? `while ${formatShortList(failures)}.` : noBacklog,
+  };
+}
+
+function isSevere({ recoveryMs, lostMessages, deadLetters, journeys }: TimedImpact): boolean {
+  const failsOften = journeys.some((each) => each.failedRequests > 1 && failedShareOf(each) >= 0.05);
+  const timesOut = journeys.some((each) => each.p99Ms === null && !each.isDown);
+  return recoveryMs === null || lostMessages + deadLetters > 1 || failsOften || timesOut;
+}
+
+/** Quotes the impact that lasts until the repair, or else the one that failovers and health checks end. */
+function quoteOutage(
+  design: Design,
+  outage: Consequence,
+  durationMs: number,
+): { readonly text: string; readonly phase: "brief" | "lasting" } | null {
+  const brief = outage.transition ?? outage.interruption;
+  if (outage.journeys.some(isWorse) && durationMs > (brief?.lastsMs ?? 0))
+    return { text: describeOutageImpact(design, outage), phase: "lasting" };
+  if (brief === null) return null;
+  const time = duration(Math.min(durationMs, brief.lastsMs));
+  return { text: `for ${brief.phases ? "up to " : ""}${time}, ${describeOutageImpact(design, brief)}`, phase: "brief" };
+}
+
+function describeCount(impact: TimedImpact): string {
+  return `about ${count(impact.failedRequests)}${alreadyFails(impact) ? " more" : ""} requests fail`;
+}
+
+function describeErrors(design: Design, impact: TimedImpact, showsCount: boolean): string | null {
+  const { journeys, before, after, failedRequests, requests, peakBacklog } = impact;
+  const isMinor = peakBacklog > 0 && journeys.every((each) => each.failedRequests <= 1e-4 * each.requests);
+  if (failedRequests <= 1 || isMinor) return null;
+  const down = journeys.filter((each) => isDown(each.after)).map(({ id }) => journeyName(design, id));
+  if (showsCount || (failedRequests < 0.01 * requests && down.length === 0)) return describeCount(impact);
+  const details = [
+    ...(down.length > 0 && !isDown(after) ? [`down: ${formatShortList(down)}`] : []),
+    ...(alreadyFails(impact) ? [`normally, ${formatShare(sharesOf(before).failed)} fail`] : []),
+  ];
+  return details.length > 0 ? `${describeOutcome(after)} (${details.join("; ")})` : describeOutcome(after);
+}
+
+function describeLosses({ deadLetters, lostMessages }: TimedImpact): readonly string[] {
+  return [
+    deadLetters > 1 && `about ${count(deadLetters)} messages are dead-lettered`,
+    lostMessages > 1 && `${count(lostMessages)} messages are lost`,
+  ].filter((clause) => clause !== false);
+}
+
+function describeRecovery(design: Design, { recoveryMs, durationMs, mayCollapse }: TimedImpact): readonly string[] {
+  return [
+    recoveryMs === null
+      ? "the backlog never drains"
+      : recoveryMs >= Math.max(1000, 0.01 * durationMs) && `recovery takes ${duration(recoveryMs)}`,
+    mayCollapse.length > 0 && `${formatShortList(nodeNames(design, mayCollapse))} may collapse`,
+  ].filter((clause) => clause !== false);
+}
+
+/** Describes a newly missed latency SLO, or a p99 that at least doubles. */
+function slowdownOf(state: SolvedState, { impact, settled }: TimedResult): string | null {
+  const { design, report } = state;
+  const { id = "", p99Ms = null } = mostSlowed(state, impact) ?? {};
+  const beforeMs = itemById(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
+  const slo = itemById(report.journeys, id)?.targets.find(({ percentile }) => percentile === 99);
+  if ((p99Ms ?? maxRequestWaitMs) >= 2 * beforeMs) {
+    const change = p99Ms === null ? `exceeds ${duration(maxRequestWaitMs)}` : `rises to ${formatLatency(p99Ms)}`;
+    const target = slo ? ` (SLO: ${formatDurationMs(slo.ms)})` : "";
+    return `the p99 of ${journeyName(design, id)} ${change}${target}`;
+  }
+  if (impact.failedRequests > 1) return null;
+  const missed = report.journeys.find(({ id, targets }) =>
+    targets.some(({ met }, index) => met && itemById(settled.report().journeys, id)?.targets[index]?.met === false),
+  );
+  return missed === undefined ? null : `${journeyName(design, missed.id)} misses its latency SLO`;
+}
