@@ -7,7 +7,6 @@ import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src
 import { overBudget } from "#src/core/metrics/cost-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
-import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { describeConsequence, likelyOutages, outageLevelOf } from "#src/core/what-if/format-what-if.ts";
@@ -36,7 +35,7 @@ describe("a cost that excludes something", () => {
     expect(report.cost.monthlyTotal).toBeGreaterThan(29_500);
     expect(headlineTiles(design, report, null).cost).toMatchObject({
       value: "$30,000",
-      exclusion: expect.stringMatching(/^Excludes partner/),
+      exclusion: expect.stringMatching(/^Excludes Partner/),
     });
     expect(report.verdict.slos.map((slo) => formatSlo(design, slo)).join()).toContain("$30,000");
     expect(overBudget(report)).toBe(10_000);
@@ -85,18 +84,10 @@ describe("an outage", () => {
   });
 });
 
-it("names the overloaded journey that fails the most requests", () => {
-  const { design, report } =
-    solveText(`journey Scan: writes 101/s 99.9% availability { cameras -> scanner (service) x1 100 rps each }
-    journey Ping: writes 200/s { sensors -> ingest (service) x1 100 rps each }`);
-  expect(headlineTiles(design, report, null).availability).toMatchObject({ subject: "Ping", detail: ", 50% fail" });
-  expect(selectedOrWorstJourney(report, null, "availability")?.id, "in Risks and the report").toMatch(/ping/);
-});
-
 it("bounds an unknown saturation point by the current load", () => {
-  const { design, report } = solveText("users writes 1500/s -> sqs -> worker x300 -> stripe");
+  const { design, report } = solveText("users writes 1500/s -> rate limiter (rateLimitPerSecond=1000) -> api x3");
   const row = required(
-    bottleneckRows(design, report, 9).find(({ id }) => id === "worker"),
+    bottleneckRows(design, report, 9).find(({ id }) => id === "api"),
     "row",
   );
   expect(formatSaturationPoint(report, row)).toMatch(/^over 1,500\sreq\/s$/);

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
-import { formatRateOf } from "#src/core/util/format.ts";
 import { client, type DesignText, present, reportOf, serves, type TestReport } from "./design-reports.ts";
 
 const design: DesignText = {
@@ -111,18 +110,18 @@ describe("explanations", () => {
   });
 });
 
-it("the arrival rate is broken down by journey only if the journeys add up to it", () => {
-  const arrivalsAt = (ratePerSecond: number) =>
+it("demand is broken down by journey, also in an overload", () => {
+  const demandAt = (ratePerSecond: number) =>
     explain(reportOf({ nodes: [client, ["api", "service", serves(1)]], edges: [["client", "api"]], ratePerSecond }), {
       of: "node",
       id: "api",
       figure: "demandPerSecond",
     }).substituted;
-  expect(arrivalsAt(500)).toContain("500/s × 1");
-  expect(arrivalsAt(4000)).toContain(`${formatRateOf(4000)} over all incoming connections`);
+  expect(demandAt(500)).toContain("500/s × 1");
+  expect(demandAt(4000)).toContain("4,000/s × 1");
 });
 
-it("explains an arrival rate that counts each replica's write", () => {
+it("explains a demand that counts each replica's write", () => {
   const explainWith = (copies: number) =>
     explain(
       reportOf({
@@ -133,6 +132,6 @@ it("explains an arrival rate that counts each replica's write", () => {
       }),
       { of: "node", id: "cache", figure: "demandPerSecond" },
     ).substituted;
-  expect(explainWith(2)).toMatch(/^Callers send 100\/s to cache\. The arrival rate of 200\/s counts .* each replica/);
+  expect(explainWith(2)).toMatch(/^Callers send 100\/s to cache\. The demand of 200\/s counts .* each replica/);
   expect(explainWith(1)).not.toContain("replica");
 });

@@ -64,6 +64,14 @@ const nonMetrics = {
   "data.growth.horizonDays": "set in the requirements, or one year by default",
   "data.growth.growthPerYear": "set in the requirements",
   "data.growth.stores[].retentionDays": "set in the requirements or the data store's settings",
+  "journeys[].outcome.okPerSecond": "part of the journey's throughput",
+  "journeys[].outcome.slowPerSecond": "part of the journey's throughput",
+  "journeys[].outcome.failedPerSecond": "shown as a share",
+  "journeys[].outcome.filteredPerSecond": "left out of that share",
+  "journeys[].completedPerSecond": "repeats the outcome in JSON",
+  "journeys[].answeredRatio": "only decides the availability SLO",
+  "edges[].connections.utilization": "only in JSON; views show demand",
+  "edges[].link.utilization": "only in JSON; views show demand",
   "verdict.overloadTimeout.ms": "set on the connection",
 } as const satisfies Partial<Record<MetricPath, string>>;
 const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));

@@ -1,7 +1,6 @@
-import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { isBacklogged, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
@@ -47,7 +46,7 @@ import {
   sortWorstFirst,
 } from "./text/format-verdict.ts";
 import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
-import { isFailing, selectedOrWorstJourney } from "./worst-journey.ts";
+import { isFailing, lacksLatency, selectedOrWorstJourney } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -154,20 +153,19 @@ function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHea
   const subject = journeyName(design, journey.id);
   const { p99 } = journey.latencyMs;
   const { outcome } = journey;
-  const failed = outcome === null ? 0 : sharesOf(outcome).failed;
   const base = { label: labels.latency, subject, metric: { of: "journey", id: journey.id, figure: "p99" } } as const;
   if (p99 === null && isBacklogged(outcome)) {
     const description = "A component on this journey is overloaded, so its queue grows for as long as this load lasts.";
     return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", growing queue", description };
   }
-  if (p99 === null && failed === 1) {
+  if (p99 === null && outcome !== null && isDown(outcome)) {
     const description = "Every request of this journey times out or fails.";
     return { ...emptyTile(labels.latency, ", all requests fail"), subject, status: "missed", description };
   }
   if (p99 === null) {
     return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };
   }
-  if (report.verdict.overloads !== undefined && failed > maxErrorRate) {
+  if (lacksLatency(report.verdict, journey)) {
     const description = `The requests that succeed have a p99 latency of ${formatLatency(p99)}.`;
     return { ...base, value: "Overloaded", unit: "", status: "missed", detail: ", requests fail", description };
   }

@@ -50,7 +50,7 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   const failedShare = ({ outcome }: Journey): number =>
     outcome === null ? 0 : roundToDigits(sharesOf(outcome).failed, 6);
   const [failing] = journeys
-    .filter((journey) => (metric === "latency" ? !hasSteadyState(journey) : isFailing(verdict, journey)))
+    .filter((journey) => (metric === "latency" ? lacksLatency(verdict, journey) : isFailing(verdict, journey)))
     .sort((a, b) => failedShare(b) - failedShare(a) || hasSlo(b.id) - hasSlo(a.id));
   if (failing !== undefined) return failing;
   const active = indexById(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0));
@@ -61,15 +61,21 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   return worst ?? journeys[0] ?? null;
 }
 
+/** Whether a journey has no latency, or an overload fails so many requests that the latency of the rest misleads. */
+export function lacksLatency({ overloads }: Verdict, journey: JourneyHeadline): boolean {
+  const failed = journey.outcome === null ? 0 : sharesOf(journey.outcome).failed;
+  return !hasSteadyState(journey) || (overloads !== undefined && failed > maxErrorRate);
+}
+
 /** Whether a journey's failed or slow requests are a reason that the design doesn't pass. */
-export function isFailing({ failing, overloads = [], slos }: Verdict, journey: JourneyHeadline): boolean {
+export function isFailing(verdict: Verdict, journey: JourneyHeadline): boolean {
+  const { failing, overloads = [], slos } = verdict;
   const { id, outcome } = journey;
   if (outcome === null) return false;
   return (
-    !hasSteadyState(journey) ||
+    lacksLatency(verdict, journey) ||
     id === failing?.journey ||
-    // During an overload, the verdict names no failing journey.
-    overloads.some(({ journeys }) => journeys.includes(id) || sharesOf(outcome).failed > maxErrorRate) ||
+    overloads.some(({ journeys }) => journeys.includes(id)) ||
     slos.some((slo) => slo.type === "availability" && slo.journey === id && slo.outcome !== undefined)
   );
 }

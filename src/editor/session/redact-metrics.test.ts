@@ -11,11 +11,10 @@ const design = sketchFrom("users reads 20k/s -> api -> billing service x37");
 
 test("a component whose metrics stay visible still hides its auto-sized count", () => {
   const load = {
-    arrivalsPerSecond: 1,
     demandPerSecond: 1,
     capacityPerSecond: 2,
     demandUtilization: 0.5,
-    saturated: false,
+    state: "ok",
   };
   const api = { ...load, id: "api", availability: 1, autoSized: true, instances: 15 } as const;
   expect(redactMetrics(["api"], new Map([["api", api]])).nodeMetrics?.get("api")).toEqual({ ...api, instances: null });

@@ -1,3 +1,7 @@
+import { formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { analysisJson } from "#src/api/analysis-json.ts";
@@ -49,6 +53,14 @@ test.each([
     expect(view).toContain(describeOutcome(total));
   }
   expect(tiles.availability.value).toBe(/^(\S+) fail/.exec(formatOutcome(total))?.[1] ?? "0%");
+  const worst = required(
+    maxBy(json.journeys, ({ outcome }) => sharesOf(required(outcome, "outcome")).failed),
+    "journey",
+  );
+  expect(tiles.availability).toMatchObject({
+    subject: journeyName(design, worst.id),
+    detail: `, ${formatWorstShare(worst.outcome)}`,
+  });
   for (const { outcome, availability } of json.journeys) {
     expect(cli).toContain(formatOutcome(outcome));
     expect(printed).toContain(`${formatAvailability(availability)} ${formatOutcome(outcome)}`);

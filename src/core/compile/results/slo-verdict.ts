@@ -59,7 +59,7 @@ export function sloVerdict(
 /** Ignores rates below 0.01% of a consumer's deliveries. */
 function findUnprocessed(
   { model, resolved }: CompiledDesign,
-  nodes: AnalysisReport["nodes"],
+  nodes: SolverReport["nodes"],
 ): NonNullable<Verdict["messages"]> {
   return nodes
     .flatMap(({ id: node, backlog, demandPerSecond }, index) => {
@@ -80,7 +80,7 @@ function findUnprocessed(
 function findFailing(
   design: Design,
   journeys: readonly JourneyReport[],
-  nodes: AnalysisReport["nodes"],
+  nodes: SolverReport["nodes"],
 ): Verdict["failing"] {
   let worst: Verdict["failing"];
   for (const journey of journeys) {
@@ -98,15 +98,15 @@ function findFailing(
 }
 
 /** Returns a lower bound on the fraction of a journey's requests that get past the rate limits with this basis. */
-function admittedFraction({ breakdown }: JourneyReport, nodes: AnalysisReport["nodes"], basis: LimitBasis): number {
-  return nodes.reduce((fraction, { id, limitBasis, rateLimit }) => {
+function admittedFraction({ breakdown }: JourneyReport, nodes: SolverReport["nodes"], basis: LimitBasis): number {
+  return nodes.reduce((fraction, { id, limitBasis, rateLimit, arrivalsPerSecond }) => {
     if (limitBasis !== basis || rateLimit === null || rateLimit.rejectedPerSecond === 0) return fraction;
     const visits = breakdown.find(({ node }) => node === id)?.visits ?? 0;
-    return fraction * (1 - rateLimit.rejectedPerSecond / rateLimit.askedPerSecond) ** Math.ceil(visits * (1 - 1e-9));
+    return fraction * (1 - rateLimit.rejectedPerSecond / arrivalsPerSecond) ** Math.ceil(visits * (1 - 1e-9));
   }, 1);
 }
 
-function findCollapse(nodes: AnalysisReport["nodes"]): Verdict["collapse"] {
+function findCollapse(nodes: SolverReport["nodes"]): Verdict["collapse"] {
   let first: Verdict["collapse"];
   for (const { id, timeToCollapseSeconds: meanSeconds } of nodes)
     if (meanSeconds != null && meanSeconds < (first?.meanSeconds ?? minStableSeconds))

@@ -50,6 +50,7 @@ export const hopMetrics = metricsOf<LatencyContribution>()({
     title: "queueing delay",
     shortTitle: "Queueing",
     unit: "queueDelay",
+    nullText: "Unbounded",
     formula: "visits × the component's mean queueing delay, including failed attempts",
     exactness: ({ node }, { nodes }) => itemById(nodes, node)?.exactness,
   },

@@ -162,7 +162,7 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   const timeout = report.verdict.overloadTimeout;
   const first = others.find((id) => id === bottleneckOf(report));
   const notes = [
-    timeout && `${formatTimeout(design, timeout)}.`,
+    timeout && !cause.limitBasis && `Its queue grows until requests fail. ${formatTimeout(design, timeout)}.`,
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
     first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,

@@ -231,14 +231,14 @@ function withRange(
   value: number | null,
   overloadChance = 0,
 ): MetricTile {
-  const text = formatLikelyRange(metric, range, { value, text: tile.value });
+  // A range can't qualify a word, such as "Overloaded".
+  const text = /\d/.test(tile.value) ? formatLikelyRange(metric, range, { value, text: tile.value }) : null;
   const likelyInFull = formatLikely(text, overloadChance);
   if (likelyInFull === null || tile.value === NO_VALUE) return tile;
   // The tile already shows the unit, unless the ends have different ones.
   const unit = metric === "availability" ? "%" : `${UNIT_SPACE}${tile.unit.split(" ")[0]}`;
   const short = text?.endsWith(unit) && /^\S+ to /.test(text) ? text.slice(0, -unit.length) : text;
-  // An availability range leaves no space for the chance.
-  const chance = metric === "availability" && short !== null ? null : formatChance(overloadChance);
+  const chance = formatChance(overloadChance);
   const likely = chance === null ? `likely ${short}` : `${chance} chance of overload`;
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();

@@ -10,19 +10,18 @@ test("a card keeps its identity until something that it shows changes", () => {
   if (kind === undefined) throw new Error("No service type");
   const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
   const select = createCardSelector(sources);
-  const cardAt = (arrivalsPerSecond: number) => {
+  const cardAt = (demandPerSecond: number) => {
     const load = {
-      arrivalsPerSecond,
-      demandPerSecond: arrivalsPerSecond,
+      demandPerSecond,
       capacityPerSecond: 2000,
-      demandUtilization: arrivalsPerSecond / 2000,
+      demandUtilization: demandPerSecond / 2000,
     };
     const state: Partial<SessionState> = {
       design: { ...emptyDesign(), nodes: new Map([[node.id, node]]) },
       load: 1,
       headline: null,
       whatIfEffects: [],
-      nodeMetrics: new Map([[node.id, { id: node.id, ...load, saturated: false, availability: 1 }]]),
+      nodeMetrics: new Map([[node.id, { id: node.id, ...load, state: "ok", availability: 1 }]]),
     };
     return select(state as SessionState);
   };
@@ -35,14 +34,14 @@ test("a provider that is assumed to have no limit shows its rate, but no utiliza
   const node = { id: "sms", kind: "notification-provider" };
   const kind = catalog.get(node.kind) ?? expect.unreachable();
   const designWith = (settings = {}) => ({ ...emptyDesign(), nodes: new Map([[node.id, { ...node, settings }]]) });
-  const load = { arrivalsPerSecond: 20, demandPerSecond: 20, capacityPerSecond: 1000, demandUtilization: 0.02 };
+  const load = { demandPerSecond: 20, capacityPerSecond: 1000, demandUtilization: 0.02 };
   const state: Partial<SessionState> = {
     design: designWith(),
     sizedDesign: designWith({ rateLimitPerSecond: 1e12 }),
     load: 1,
     headline: null,
     whatIfEffects: [],
-    nodeMetrics: new Map([[node.id, { id: node.id, ...load, saturated: false, availability: 1 }]]),
+    nodeMetrics: new Map([[node.id, { id: node.id, ...load, state: "ok", availability: 1 }]]),
   };
   const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
   expect(createCardSelector(sources)(state as SessionState)).toMatchObject({

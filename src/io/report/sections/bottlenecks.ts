@@ -11,7 +11,7 @@ import {
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { isVendorScaled, saturatingResource } from "#src/core/metrics/text/resource-text.ts";
 import { indexById } from "#src/core/util/collections.ts";
-import { formatCompactDuration, formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCompactDuration, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -64,7 +64,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
         row.resource === null ? name : `${name}: ${row.resource}`,
         row.size,
         utilizationCell(row),
-        row.p99Ms === null ? NO_VALUE : formatCompactDuration(row.p99Ms),
+        row.p99Ms === null && (row.state === "over" || row.blockedBy) ? "Unbounded" : formatCompactDuration(row.p99Ms),
         formatSaturationPoint(report, row),
         row.needed,
       ]),
