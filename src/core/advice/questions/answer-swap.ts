@@ -19,10 +19,10 @@ import { severityTitles } from "#src/core/results/finding.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
-import { formatBytes, formatMoney, inSentence } from "#src/core/util/format.ts";
+import { formatBytes, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits } from "#src/core/util/precision.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -225,7 +225,7 @@ function describeOtherCosts({
   const own = ownCostOf(after.report, changed).amount - ownCostOf(before.report, changed).amount;
   const added = changeOf(largest?.id ?? "");
   if (largest === undefined || Math.abs(added) <= Math.max(1, 0.1 * Math.abs(own))) return false;
-  return `The swap also ${added > 0 ? "raises" : "lowers"} the cost of ${largest.name} by ${formatMoney(Math.abs(added), { digits: estimateDigits })}/month.`;
+  return `The swap also ${added > 0 ? "raises" : "lowers"} the cost of ${largest.name} by ${formatCostDelta(added)}/month.`;
 }
 
 function swapNotes(swap: SolvedSwap, to: string, isMachine: boolean): readonly string[] {

@@ -5,9 +5,9 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMoney, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCount, formatDurationMs, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
+import { estimateDigits as digits, formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 export interface FixedResult extends TimedResult {
@@ -109,7 +109,7 @@ export function timedRows(
       if (recoveryMs === null) return ["Never", true];
       return recoveryMs < 1000 ? ["Immediate", false] : [formatDurationMs(recoveryMs, { digits }), true];
     }),
-    row("Extra cost", NO_VALUE, ({ extraCost }) => [formatMoney(Math.round(100 * extraCost) / 100, { digits }), false]),
+    row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]),
     ...(fixed?.price ? [row("Cost of fixes", NO_VALUE, (_, { price = NO_VALUE }) => [price, false])] : []),
   ];
 }

@@ -277,7 +277,7 @@ function describeOverBudget(step: ScalingStep): string | null {
   const { design, monthlyCost, costDigits, toLoad } = step;
   const budget = budgetOf(design);
   if (budget === null || monthlyCost === null || monthlyCost <= budget) return null;
-  return `Exceeds the ${formatMoney(budget)} budget by ${formatExactMoney(roundedExcess(monthlyCost, budget, costDigits))} at ${formatMultiple(toLoad)}.`;
+  return `Exceeds the ${formatExactMoney(budget)} budget by ${formatExactMoney(roundedExcess(monthlyCost, budget, costDigits))} at ${formatMultiple(toLoad)}.`;
 }
 
 function describeRunnerUp(runnerUp: RunnerUp, step: ScalingStep): string {

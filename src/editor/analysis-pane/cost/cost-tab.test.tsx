@@ -19,7 +19,7 @@ test("a small sketch names its machines, and a commitment discount shows in the 
   expect(item.closest("tr")).toHaveTextContent("$11.40");
   expect(await find("row", /^API /, costs)).toHaveTextContent(/20\d\d-\d\d price/);
   expect(costs).not.toHaveTextContent("730 h");
-  await expectText(await find("list", "Total cost"), /at least.*Assumes t3.micro/);
+  await expectText(await find("list", "Total cost"), /Excludes some usage.*Assumes t3.micro/);
 });
 
 test("the total is compared with a budget, and a custom price changes it", async () => {

@@ -33,7 +33,7 @@ export function loadCurveSection(context: ReportContext): Blocks {
     ["Journey", "Total traffic", "p99 latency"],
     panels.flatMap(({ title, rates, p99 }) =>
       p99
-        .map((ms, index) => [title, formatRateOf(rates[index]), ms === null ? "unbounded" : formatLatency(ms)])
+        .map((ms, index) => [title, formatRateOf(rates[index]), ms === null ? "overloaded" : formatLatency(ms)])
         .filter((_, index) => index % 3 === 1),
     ),
   );

@@ -49,5 +49,8 @@ test("a journey doesn't survive an outage that overloads the remaining instances
   const [journey = ""] = design.journeys.keys();
   const analyzed = required(analyzeForEvaluation(design, [journey]), "analysis");
   const result = checkOutage({ type: "loss", extent: "one", parts: ["any"], journey, atWorst: "degraded" }, analyzed);
-  expect(result).toMatchObject({ holds: false, found: expect.stringMatching(/^If one instance of api fails/) });
+  expect(result).toMatchObject({
+    holds: false,
+    found: expect.stringMatching(/^If one instance of API fails.* are slow$/),
+  });
 });

@@ -64,6 +64,7 @@ test("skips outage questions if the design is overloaded", () => {
   expect(questions.map(({ followUp: { id } }) => id)).toEqual([
     "fills-first",
     "rate-at service",
+    "rate-at relational-database",
     "just-written redirect",
     "worst-minutes",
     "follow-up 1",

@@ -56,6 +56,7 @@ export const requestRateProbe: Probe = {
   from: "junior",
   generate(analyzed) {
     const { design } = analyzed;
+    const condition = handlesPeakLoad(analyzed) ? "" : ", if every component keeps up";
     return loadedNodes(analyzed)
       .filter((node) => ["store", "external"].includes(roleOf(analyzed, node.id) ?? "") || isOverloaded(node))
       .flatMap(({ id, demandUtilization }): ProbeResults => {
@@ -64,7 +65,7 @@ export const requestRateProbe: Probe = {
         if (derived === null || (analyzed.sketch !== null && !isWaitedFor(analyzed, id))) return [];
         return {
           of: id,
-          text: `${derived.assumption}How many requests per second reach ${derived.receiver} at peak load?`,
+          text: `${derived.assumption}How many requests per second reach ${derived.receiver} at peak load${condition}?`,
           about: [id],
           weight: 0.3 + 0.4 * Math.min(1, demandUtilization),
           answer: { type: "number", value: derived.ratePerSecond, unit: "per second", factor: toleranceFactor },
