@@ -49,13 +49,14 @@ describe("displayed utilization", () => {
     });
   });
 
-  it("gives no saturation point for a worker whose calls a quota rejects", () => {
+  it("keeps the saturation point of a worker whose calls a quota rejects", () => {
     const rowsAt = (rate: number) => {
       const { design, report } = analyzeSketch(`users writes ${rate}/s -> sqs -> worker x300 -> stripe`);
       return bottleneckRows(design, report, 9);
     };
-    expect(rowsAt(50).find(({ id }) => id === "worker")?.saturatesAtPerSecond).toBeGreaterThan(1500);
-    expect(rowsAt(1500).find(({ id }) => id === "worker")?.saturatesAtPerSecond).toBeNull();
+    const limitAt = (rate: number) => Number(rowsAt(rate).find(({ id }) => id === "worker")?.saturatesAtPerSecond);
+    expect(limitAt(50)).toBeGreaterThan(1500);
+    expect(limitAt(1500)).toBeCloseTo(limitAt(50), 0);
     for (const { utilization, saturatesAtPerSecond } of rowsAt(1500))
       if (saturatesAtPerSecond !== null) expect(utilization * saturatesAtPerSecond).toBeCloseTo(1500, 0);
   });
@@ -81,7 +82,7 @@ describe("displayed utilization", () => {
   });
 
   it("shows no percentage for a worker whose calls never return", () => {
-    const { shown } = analyzeSketch("users writes 1500/s -> api -> database, queue\nqueue -> worker x1 -> database", {
+    const { shown } = analyzeSketch("users writes 1500/s -> api -> database, queue\nqueue -> worker x9 -> database", {
       database,
     });
     expect(shown).toMatchObject({ database: "300%, over", worker: "blocked by Database, near" });
@@ -97,7 +98,7 @@ describe("displayed utilization", () => {
       api: { capacityPerSecond: 100 },
     });
     const impacts = fullReportAt(analysis, catalog, 1).risks.map(({ impact }) => impact);
-    expect(impacts.join()).toMatch(/Demand exceeds that capacity by 3,000 req\/s\. Only 100 req\/s reach it/);
+    expect(impacts.join()).toMatch(/Demand is 5,000 req\/s, or 250% of/);
   });
 
   it("excludes the requests that an upstream rate limit rejects", () => {

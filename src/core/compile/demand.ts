@@ -36,11 +36,21 @@ function ownLimitsOf({ rateLimits, resolved }: CompiledDesign): OwnLimits {
   const limiters: number[] = [];
   const shapers: number[] = [];
   for (const [node, limit] of rateLimits) {
-    if (limitBasisOf(required(resolved.nodes[node], "node")) !== "configured") continue;
+    if (!isOwnLimit(required(resolved.nodes[node], "node"))) continue;
     if (limit.type === "shaper") shapers.push(limit.station);
     else if (limit.byOperation === undefined) limiters.push(limit.limiter);
   }
   return { limiters, shapers };
+}
+
+/** A rate limiter that the user drew is deliberate, even if its rate is a default. */
+function isOwnLimit(node: ResolvedNode): boolean {
+  const basis = limitBasisOf(node);
+  return basis === "configured" || (basis === "estimate" && !isVendorService(node));
+}
+
+function isVendorService({ kind, rawSettings }: Pick<ResolvedNode, "kind" | "rawSettings">): boolean {
+  return kind.role === "external" || kind.reliability(rawSettings).basis === "service-level";
 }
 
 const rateKey = "rateLimitPerSecond";
@@ -50,7 +60,7 @@ export function limitBasisOf({ node, kind, settings, rawSettings, quotas }: Reso
   const rate = settings[rateKey];
   // The limit follows from a resource: ports, connections, or function instances.
   if (rate === undefined || quotas?.[0]?.scope === "shared") return "quota";
-  const isVendor = kind.role === "external" || kind.reliability(rawSettings).basis === "service-level";
+  const isVendor = isVendorService({ kind, rawSettings });
   const [stored, entered] = [node.settings ?? {}, userSettings(node)];
   // Use the closest preset, because a change to its latency or SLA doesn't change its quota.
   const preset = minBy(

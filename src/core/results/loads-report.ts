@@ -18,7 +18,7 @@ export interface NodeDemand {
 /** A node's incoming request rate and utilization. */
 export type NodeLoad = Pick<
   NodeReport,
-  "id" | "capacityPerSecond" | keyof NodeDemand | "readsPerSecond" | "autoSized" | "assumedMachine" | "limitBasis"
+  "id" | "capacityPerSecond" | keyof NodeDemand | "autoSized" | "assumedMachine" | "limitBasis"
 > & {
   /** The instance count. Always present if `autoSized` is set. */
   readonly instances?: number | null;
@@ -49,11 +49,6 @@ export interface NodeCanvasMetrics extends NodeLoad {
   readonly availability: number;
 }
 
-/** Returns the reads that replicas get, plus those that an overloaded caller holds back. */
-export function readDemandOf({ readsPerSecond = 0, readDemandPerSecond = readsPerSecond }: NodeLoad): number {
-  return readDemandPerSecond;
-}
-
 /**
  * Merges each database's metrics with its replicas', because the canvas shows them as one node. The result has their
  * total request rate, the higher utilization, and the rate at which the busier one saturates.
@@ -68,7 +63,7 @@ export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): re
     if (replicas === undefined) return row;
     const busier = replicas.demandUtilization > row.demandUtilization ? replicas : row;
     const worse = [row, replicas].find(isOverloaded) ?? [row, replicas].find(isOverloadedOrBlocked) ?? busier;
-    const demandPerSecond = row.demandPerSecond + readDemandOf(replicas);
+    const demandPerSecond = row.demandPerSecond + (replicas.readDemandPerSecond ?? 0);
     return {
       ...busier,
       ...("availability" in row && { availability: row.availability }),

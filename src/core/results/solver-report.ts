@@ -28,7 +28,7 @@ export interface SolverNode extends NodeReport {
   readonly unclippedUtilization: number;
   /** Whether the node's servers, or an outgoing edge's connection pool or bandwidth, are saturated. */
   readonly saturated: boolean;
-  /** Set if first attempts exceed the rate limit. */
+  /** Set if demand exceeds the rate limit. */
   readonly exceedsRateLimit?: true;
   /** Set if that limit fails a consumer's messages, which then pile up or run out of attempts. */
   readonly failsMessages?: true;

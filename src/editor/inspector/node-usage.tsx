@@ -25,9 +25,9 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
   const rows = report?.nodes.filter((each) => ownerId(each.id) === id) ?? [];
   const row = maxBy(rows, ({ demandUtilization }) => demandUtilization);
   if (report === null || !row?.resources?.length || !hasTraffic(design)) return null;
-  const subject = rows.length === 1 ? "" : row.id === id ? "primary, " : "replica, ";
+  const subject = rows.length === 1 ? "" : row.id === id ? " (primary only)" : " (replicas only)";
   const load = report.load === 1 ? "peak" : `${formatMultiple(report.load)} load`;
-  const scope = row.blockedBy === undefined ? `${subject}at ${load}` : formatNodeUtilization(design, row);
+  const scope = row.blockedBy === undefined ? `at ${load}` : formatNodeUtilization(design, row);
   const isPerInstance = Number(row.instances) > 1 && row.resources.some(({ resource }) => resource === "cpu");
   const memoryPressure = describeMemoryPressure(row.resources);
   const memoryState = memoryPressure === null ? "ok" : "near";
@@ -47,7 +47,7 @@ export function NodeResources({ id }: { readonly id: string }): JSX.Element | nu
                   state={resource.resource === "memory" ? memoryState : utilizationState(utilization)}
                 />
                 <span>{formatUtilization(utilization)}</span>
-                <small>{formatResourceUse(resource)}</small>
+                <small>{formatResourceUse(resource) + subject}</small>
               </li>
             );
           })}

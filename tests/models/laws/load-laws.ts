@@ -12,7 +12,8 @@ export function* partsAddUp({ points }: Subject): Generator<string> {
       const total = outcome && outcome.okPerSecond + outcome.slowPerSecond + outcome.failedPerSecond;
       if (total === null || differs(total, offeredPerSecond)) yield `${label} ${id}: ${total} of ${offeredPerSecond}`;
     }
-    for (const [name, parts] of Object.entries({ lines: cost.lines, items: [...nodes, ...edges], journeys })) {
+    const payers = [...journeys, { monthlyCost: cost.idleMonthlyCost ?? 0 }];
+    for (const [name, parts] of Object.entries({ lines: cost.lines, items: [...nodes, ...edges], payers })) {
       const total = sumBy<{ monthlyCost: number | null }>(parts, ({ monthlyCost }) => monthlyCost ?? 0);
       if (differs(total, cost.monthlyTotal ?? 0)) yield `${label} cost of ${name}: ${total} of ${cost.monthlyTotal}`;
     }

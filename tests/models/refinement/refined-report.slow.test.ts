@@ -146,6 +146,6 @@ test.each(sampleOf(templates, 6))(
 
 test("guessed traffic uses the refined rates", () => {
   const state = solvedStateOf(sketchFrom("users 100/s -> api -> redis, postgres"), {});
-  const shown = { ...state.report, edges: state.report.edges.map((edge) => ({ ...edge, callsPerSecond: 77 })) };
+  const shown = { ...state.report, edges: state.report.edges.map((edge) => ({ ...edge, demandPerSecond: 77 })) };
   expect(JSON.stringify(analysisJson(state, shown, state.design).guesses)).toMatch(/receives 77\sreq/);
 });

@@ -138,13 +138,13 @@ export function applyRefinement(
   refinement: Refinement,
 ): AnalysisReport {
   const addedWaitMs = new Map<string, number>();
-  const nodes = report.nodes.map((node) => {
+  const nodes = withSolverFields(report).nodes.map((node) => {
     const refined = refinement.nodes.get(node.id);
     if (refined === undefined) return node;
     if (refined.waitMs !== undefined) addedWaitMs.set(node.id, (refined.waitMs.mean ?? 0) - (node.waitMs.mean ?? 0));
     return { ...node, ...refined };
   });
-  const journeys = report.journeys.map((analytic) => {
+  const journeys = withSolverFields(report).journeys.map((analytic) => {
     const refined = refinement.journeys.get(analytic.id);
     if (refined === undefined) return analytic;
     const journey = withRefinedLatency(analytic, refined, addedWaitMs);

@@ -146,10 +146,10 @@ function chooseErrorRate(analytic: number, { pooled, index }: JourneySample): nu
  * @param addedWaitMs The change in mean queueing delay per visit, by node ID.
  */
 export function withRefinedLatency(
-  journey: JourneyReport,
+  journey: SolverJourney,
   refined: RefinedJourney,
   addedWaitMs: ReadonlyMap<string, number>,
-): JourneyReport {
+): SolverJourney {
   const [before, after] = [journey.latencyMs, refined.latencyMs];
   const scale = (of: Percentiles, key: keyof Percentiles, atLeast: number | null = 0): number | null => {
     const [value, from, to] = [of[key], before[key], after[key]];

@@ -202,9 +202,7 @@ function connectionsOf(solved: SolvedDesign, edge: ResolvedEdge, pool: number | 
 
 /** Returns the source's instance count, or the instances in use if it autoscales. */
 function callerInstancesOf({ compiled, demand }: SolvedDesign, { source: { serving, index } }: ResolvedEdge): number {
-  const station = serverDemandOf(compiled, demand, index);
-  if (serving?.autoscaling === undefined || station === undefined) return serving?.instances ?? 1;
-  return station.servers / serving.concurrency;
+  return serverDemandOf(compiled, demand, index)?.scaledInstances ?? serving?.instances ?? 1;
 }
 
 function edgeResourceReport({ demand, solution }: SolvedDesign, index: number): EdgeResourceReport {

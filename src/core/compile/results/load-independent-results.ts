@@ -77,22 +77,12 @@ export function saturationOrderOf(
   });
 }
 
-/**
- * For each node that saturates by waiting on a dependency, returns the root bottleneck, and the threads or connections
- * that the node would use at 1× load if that dependency had no queue.
- */
+/** For each node that saturates by waiting on a dependency, returns the root bottleneck. */
 function blockingCausesOf(saturationLoads: readonly SaturationLoad[]): LoadIndependent["waitsFor"] {
   const byNode = keyBy(saturationLoads, (entry) => entry.node);
   return new Map(
     saturationLoads.flatMap((entry) =>
-      entry.blockedBy === null
-        ? []
-        : [
-            [
-              entry.node,
-              { node: findRootCause(entry, byNode).node, edge: entry.edge, busyServers: entry.blockedBy.busyServers },
-            ],
-          ],
+      entry.blockedBy === null ? [] : [[entry.node, { node: findRootCause(entry, byNode).node, edge: entry.edge }]],
     ),
   );
 }

@@ -255,7 +255,10 @@ function addMeans(mean: number | null, shaperMean: number | null = 0): number | 
  * consumer at most one per partition.
  */
 export function instancesInUse(node: ResolvedNode, station: StationDemand): number | null {
-  return node.serving === null ? null : station.servers / node.serving.concurrency;
+  if (node.serving === null) return null;
+  // A design that's analyzed as if its overload were fixed has more servers per instance.
+  const { instances, concurrency } = node.serving;
+  return station.scaledInstances ?? Math.min(instances, Math.ceil(station.servers / concurrency));
 }
 
 /** Returns the downstream bottleneck that pushes a node above the utilization target, or null if there is none. */

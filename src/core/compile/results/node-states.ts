@@ -4,7 +4,7 @@ import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { exceedsTarget, rounding } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget, rounding, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { componentState } from "#src/core/results/component-state.ts";
 import type { SolverNode } from "#src/core/results/solver-report.ts";
 import { mapValues, maxBy } from "#src/core/util/collections.ts";
@@ -30,10 +30,10 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
   const { model } = compiled;
   const nodesOf = (stations: readonly number[]) => new Set(stations.map((index) => model.stations[index]?.node));
   const isDown = (node: number): boolean => compiled.state.down.has(model.nodeIds[node] ?? "");
-  const exceedsLimit = (node: number): boolean => {
-    const utilization = limitDemandOf(compiled, demand, node)?.utilization ?? 0;
-    return componentState({ utilization, limitBasis: "quota" }) === "overloaded";
-  };
+  const limitUse = (node: number): number => limitDemandOf(compiled, demand, node)?.utilization ?? 0;
+  const reachesLimit = (node: number): boolean => saturates(limitUse(node));
+  const exceedsLimit = (node: number): boolean =>
+    componentState({ utilization: limitUse(node), limitBasis: "quota" }) === "overloaded";
 
   const queues = [...model.stations.keys()].filter((station) => !isShaper(compiled, station));
   const full = queues.filter((station) => fallsBehind(solved, station));
@@ -41,7 +41,7 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
   const shortEdges = queues.filter((index) => model.stations[index]?.edge !== null && lacksCapacity(solved, index));
   const ownCauses = nodesOf([...shortEdges, ...full.filter((station) => !awaited.has(station))]);
   const fullNodes = nodesOf(full);
-  const failedDeliveries = findFailedDeliveries(model, solution, (node) => isDown(node) || exceedsLimit(node));
+  const failedDeliveries = findFailedDeliveries(model, solution, (node) => isDown(node) || reachesLimit(node));
   const waits = new Map([...failedDeliveries, ...findWaits(solved, awaited, new Set(full))]);
   const failingMessages = new Set(failedDeliveries.map(([, cause]) => cause));
 
@@ -72,7 +72,7 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
       ...(blockedBy !== undefined && { blockedBy }),
       ...(blocking.has(node) && { blocksCallers: true }),
       ...(exceedsLimit(node) && { exceedsRateLimit: true }),
-      ...(exceedsLimit(node) && failingMessages.has(node) && { failsMessages: true }),
+      ...(reachesLimit(node) && failingMessages.has(node) && { failsMessages: true }),
     };
   });
 }

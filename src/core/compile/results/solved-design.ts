@@ -46,12 +46,9 @@ export interface LoadIndependent {
   readonly hotShards: ReadonlySet<number>;
   /**
    * Nodes that run out of threads or connections only because they block on a dependency, by node index. Each entry has
-   * the root bottleneck, and how many the node would use at peak load if that dependency had no queue.
+   * the root bottleneck.
    */
-  readonly waitsFor: ReadonlyMap<
-    number,
-    { readonly node: number; readonly edge: number | null; readonly busyServers: number }
-  >;
+  readonly waitsFor: ReadonlyMap<number, { readonly node: number; readonly edge: number | null }>;
   /** Each journey's rate at 1× load. With a fixed number of users, this is the rate with no queueing. */
   readonly ratePerSecond: readonly number[];
   /**

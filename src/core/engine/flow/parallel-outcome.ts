@@ -62,3 +62,16 @@ export function parallelOutcome(branches: readonly BranchOutcome[], needed: numb
   }
   return { succeeded: successProbability, failed: failureProbability };
 }
+
+/**
+ * Like `parallelOutcome`, for probabilities that include responses from a backlog. Each backlog serves its oldest
+ * requests, which are the same ones, so a group that needs every branch keeps the pace of the slowest.
+ */
+export function eventualOutcome(branches: readonly BranchOutcome[], needed: number | null): ParallelOutcome {
+  const backlogged = branches.filter(({ absent, succeeded, failed }) => absent === 0 && succeeded + failed < 1 - 1e-12);
+  if (needed !== null || backlogged.length < 2) return parallelOutcome(branches, needed);
+  const paces = backlogged.map(({ succeeded, failed }) => succeeded / (1 - failed));
+  const served = branches.map((each) => (backlogged.includes(each) ? { ...each, succeeded: 1 - each.failed } : each));
+  const { succeeded, failed } = parallelOutcome(served, needed);
+  return { succeeded: succeeded * Math.min(...paces), failed };
+}

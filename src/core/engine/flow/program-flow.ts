@@ -2,7 +2,7 @@ import { assertNever } from "#src/core/util/assert-never.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
-import { type BranchOutcome, parallelOutcome } from "./parallel-outcome.ts";
+import { type BranchOutcome, eventualOutcome } from "./parallel-outcome.ts";
 
 /**
  * Receives the traffic that a request handler generates. Rates are per second, or per request if the input rate is 1.
@@ -149,7 +149,7 @@ export class ProgramFlow {
         failed: ratioOrZero(this.failed / rate, runs),
       });
     }
-    const { succeeded, failed } = parallelOutcome(branchOutcomes, needed);
+    const { succeeded, failed } = eventualOutcome(branchOutcomes, needed);
     this.failed = rate * failed;
     return rate * succeeded;
   }

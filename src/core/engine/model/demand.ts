@@ -32,6 +32,8 @@ export interface ResourceDemand {
 export interface StationDemand extends ResourceDemand {
   /** With autoscaling, this counts only the instances that the demand requires. */
   readonly servers: number;
+  /** Set if it autoscales. */
+  readonly scaledInstances: number | undefined;
   /** The servers that the demand would keep busy, which can be more than there are. */
   readonly busyServers: number;
   /** For a blocking server, this includes the normal response time of its dependencies. */

@@ -1,4 +1,4 @@
-import { parallelOutcome } from "../flow/parallel-outcome.ts";
+import { eventualOutcome, parallelOutcome } from "../flow/parallel-outcome.ts";
 import { kthFastest } from "../latency/kth-fastest.ts";
 import { slowestOf } from "../latency/slowest-of.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -25,7 +25,7 @@ export function forkJoinOutcome(branches: readonly ForkJoinBranch[], needed: num
     branches.map(({ absent, outcome }) => ({ absent, succeeded: outcome.succeeded, failed: outcome.failed })),
     needed,
   );
-  const eventually = parallelOutcome(
+  const eventually = eventualOutcome(
     branches.map(({ absent, outcome }) => ({
       absent,
       succeeded: totalSuccessRatio(outcome),

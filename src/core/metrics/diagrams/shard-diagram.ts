@@ -3,7 +3,6 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { readDemandOf } from "#src/core/results/loads-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -82,7 +81,7 @@ export function analyzedLoad(report: AnalysisReport, id: string, { shards }: Top
       replicas === undefined
         ? null
         : {
-            ratePerSecond: readDemandOf(replicas),
+            ratePerSecond: replicas.readDemandPerSecond ?? 0,
             utilization: replicas.demandUtilization,
             shardsDown: replicas.availability === 0 ? shards : 0,
           },

@@ -39,8 +39,8 @@ export function growthReport(
   const storedData = resolved.nodes.flatMap((node) => storedDataOf(compiled, demand, rates, node) ?? []);
   const limits = [
     ...storedData.flatMap((store) => limitsOf(store, resolved)),
-    ...saturationLoads.flatMap(({ node, load, resource }): readonly GrowthLimitReport[] => {
-      if (resource !== "servers" || demand.load <= 0) return [];
+    ...saturationLoads.flatMap(({ node, load, resource, waitsFor }): readonly GrowthLimitReport[] => {
+      if (resource !== "servers" || waitsFor !== undefined || demand.load <= 0) return [];
       const headroomFactor = load / demand.load;
       return limitAt(node, "capacity", 1 / headroomFactor, (fraction) =>
         daysUntilGrown(fraction * headroomFactor, growthPerYear),

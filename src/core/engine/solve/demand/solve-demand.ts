@@ -50,9 +50,8 @@ function stationDemands(prepared: PreparedModel, flows: Flows): readonly Station
     runningStation(station, arrivals[index] ?? 0, required(services[index], "service time")),
   );
   return scaled.map((own, index) => {
-    const caller = scaled[own.scalesWith ?? -1];
-    const callerServers = caller?.autoscaling?.instanceServers;
-    const station = caller && callerServers ? withInstances(own, serverCountOf(caller) / callerServers) : own;
+    const callers = scaledInstancesOf(scaled[own.scalesWith ?? -1]);
+    const station = callers === undefined ? own : withInstances(own, callers);
     const servers = serverCountOf(station);
     const { meanServiceMs } = required(services[index], "service time");
     const rate = arrivals[index] ?? 0;
@@ -64,11 +63,16 @@ function stationDemands(prepared: PreparedModel, flows: Flows): readonly Station
     return {
       ...resourceDemand(rate, capacity),
       servers,
+      scaledInstances: scaledInstancesOf(station),
       busyServers: (servers * rate) / rateOf(sustainedServers(station)),
       meanServiceMs,
       isSelfLimiting: closed !== undefined && rate <= capacity * (1 + closedRateError),
     };
   });
+}
+
+function scaledInstancesOf(station: Station | undefined): number | undefined {
+  return station?.autoscaling && serverCountOf(station) / station.autoscaling.instanceServers;
 }
 
 function runningStation(station: Station, perSecond: number, { meanServiceMs, servers = 0 }: NormalService): Station {

@@ -21,14 +21,15 @@ export function uncongestedFlows(prepared: PreparedModel, load: number, limits: 
   const hasBreakers = prepared.model.calls.some(({ circuitBreaker }) => circuitBreaker !== null);
   const limited = hasLimits || hasBreakers ? solveWithoutQueues(prepared, load, limits) : null;
   if (limited !== null) return limited;
-  const { traffic, conditions } = flowsAtPeak(prepared);
-  return { traffic: scaleTraffic(traffic, load), conditions };
+  const { unthrottled, conditions } = withNormalTraffic(prepared);
+  return { traffic: scaleTraffic(unthrottled, load), conditions };
 }
 
-const flowsAtPeak = memoize((prepared: PreparedModel): Flows => {
+/** Adds the retries, hedges, and fallbacks of calls that are slow without any queueing. They scale with load. */
+export const withNormalTraffic = memoize((prepared: PreparedModel): PreparedModel => {
   const isTimed = prepared.model.calls.some(dependsOnLatency);
   const timed = isTimed ? solveWithoutQueues(prepared, 1, { limiters: [], shapers: [] }) : null;
-  return timed ?? { traffic: prepared.unthrottled, conditions: prepared.conditions };
+  return timed === null ? prepared : { ...prepared, unthrottled: timed.traffic, conditions: timed.conditions };
 });
 
 function dependsOnLatency({ timeoutMs, hedgeAfterMs }: CallSite): boolean {

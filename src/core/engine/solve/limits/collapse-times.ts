@@ -6,6 +6,7 @@ import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { getOrCreate, minOf } from "#src/core/util/collections.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
+import { withNormalTraffic } from "../demand/uncongested-flows.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveModel } from "../solve-model.ts";
 import { isStoppedByEjection } from "./retry-stability.ts";
@@ -57,7 +58,7 @@ function retriedQueues(
   { station: index, load: saturationLoad }: SaturationLoad,
   safeguards: StormSafeguards,
 ): RetriedQueues | null {
-  const { model, unthrottled } = prepared;
+  const { model, unthrottled } = withNormalTraffic(prepared);
   const station = model.stations[index ?? -1];
   const service = idle.stations[index ?? -1]?.sojournDistribution;
   if (index === null || station === undefined || service == null || !(service.meanMs > 0)) return null;

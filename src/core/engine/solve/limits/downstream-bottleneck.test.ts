@@ -20,7 +20,7 @@ it("findDownstreamBottleneck ignores a downstream station below the utilization 
 
 const saturatesAt = (node: number, load: number, culprit: number | null = null): SaturationLoad => ({
   ...{ node, load, edge: null, station: node },
-  blockedBy: culprit === null ? null : { node: culprit, busyServers: 1 },
+  blockedBy: culprit,
 });
 
 it("sortByRootCause puts the end of a blocking chain first, at the load where its first caller saturates", () => {

@@ -74,7 +74,7 @@ export function findRootCause(entry: SaturationLoad, byNode: ReadonlyMap<number,
   let rootCause = entry;
   while (rootCause.blockedBy !== null && !seen.has(rootCause.node)) {
     seen.add(rootCause.node);
-    const next = byNode.get(rootCause.blockedBy.node);
+    const next = byNode.get(rootCause.blockedBy);
     if (next === undefined) break;
     rootCause = next;
   }

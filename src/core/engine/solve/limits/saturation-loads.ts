@@ -19,11 +19,8 @@ export interface SaturationLoad {
   readonly edge: number | null;
   /** Index of the station that saturates, or null if it's a rate limiter. */
   readonly station: number | null;
-  /**
-   * The downstream node that saturates this node by blocking its servers, or null if this node is the bottleneck.
-   * `busyServers` is the number of busy servers at peak load without downstream queueing.
-   */
-  readonly blockedBy: { readonly node: number; readonly busyServers: number } | null;
+  /** The downstream node that saturates this node by blocking its servers, or null if this node is the bottleneck. */
+  readonly blockedBy: number | null;
   /**
    * Set if the analysis ignores this pool's limit on downstream concurrency. The true value is between `load` and this.
    */
@@ -115,15 +112,14 @@ function findBlocker(
   limitsByStation: ReadonlyMap<number, UncontendedLimits>,
 ): SaturationLoad["blockedBy"] {
   const uncontended = limitsByStation.get(station);
-  const { node, servers = 0, queues = 0 } = model.stations[station] ?? {};
+  const node = model.stations[station]?.node;
   const bottleneck = uncontended === undefined ? null : findDownstreamBottleneck(load, uncontended);
   let other = model.stations[bottleneck ?? -1]?.node;
   // The node's own connection pool can fill up only because its calls wait for a pooler's.
   const ownPool = other === node ? limitsByStation.get(bottleneck ?? -1) : undefined;
   const behind = ownPool === undefined ? undefined : model.stations[findDownstreamBottleneck(load, ownPool) ?? -1];
   if (behind !== undefined && behind.edge !== null) other = behind.node;
-  if (uncontended === undefined || other === undefined || other === node) return null;
-  return { node: other, busyServers: (servers * queues) / uncontended.load };
+  return other === undefined || other === node ? null : other;
 }
 
 /**
