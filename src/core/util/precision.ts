@@ -83,7 +83,10 @@ export function roundedExcess(value: number, target: number, digits = estimateDi
 export function excessDigits(value: number, target: number, minDigits = estimateDigits): number {
   const exact = value - target;
   const excessAt = (digits: number): number => roundedExcess(value, target, digits);
-  const close = fewestDigits(minDigits, maxCostDigits(value), (digits) => isClose(excessAt(digits), exact));
+  const isEnough = (digits: number): boolean => isClose(excessAt(digits), exact);
+  const dollars = fewestDigits(minDigits, maxCostDigits(value), isEnough);
+  // If whole dollars aren't enough, show both digits of the cents.
+  const close = isEnough(dollars) ? dollars : dollars + 2;
   return fewestDigits(close, allDigits, (digits) => excessAt(digits) > 0 === exact > 0);
 }
 

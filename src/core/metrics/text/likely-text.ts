@@ -5,6 +5,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LikelyMetric, LikelyRange, LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatDurationMs,
@@ -239,7 +240,11 @@ function withRange(
   const unit = metric === "availability" ? "%" : `${UNIT_SPACE}${tile.unit.split(" ")[0]}`;
   const short = text?.endsWith(unit) && /^\S+ to /.test(text) ? text.slice(0, -unit.length) : text;
   const chance = formatChance(overloadChance);
-  const likely = chance === null ? `likely ${short}` : `${chance} chance of overload`;
+  const showsRange = short !== null && (chance === null || value !== null);
+  const likely = joinNonEmpty(
+    [showsRange ? `likely ${short}` : "", chance ? `${chance} chance of overload` : ""],
+    "; ",
+  );
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
   const ranged = { ...tile, likely, likelyInFull, description };

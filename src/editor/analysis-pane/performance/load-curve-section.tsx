@@ -37,7 +37,7 @@ export function LoadCurveSection(props: JourneyViewProps) {
   const [view, setView] = useState<View>("latency");
   useEffect(() => session.subscribeToCurve(), [session]);
   const curve = useSession((state) => state.curve);
-  const likely = useLikelyRanges({ withBands: view === "latency" });
+  const likely = useLikelyRanges(view === "latency" ? journey.id : null);
   const thresholds = loadThresholds(props, curve === null ? null : findKneeLoad(curve, journey.id));
   const peakRate = peakRateOf(report);
   const rows = thresholds.map(({ label, detail, load, metric }) => ({

@@ -32,7 +32,7 @@ test.each([
   [2000, false],
   [2010, false],
   [40_000, false],
-])("at %d of 2,000 req/s, the availability and outage conditions hold: %s", (rate, holds) => {
+])("at %d of 2,000 req/s, the availability and outage conditions are met: %s", (rate, holds) => {
   const design = sketchFrom(`users reads ${rate}/s -> api x4 500/s each`);
   const [journey = ""] = design.journeys.keys();
   const analyzed = required(analyzeForEvaluation(design, [journey]), "analysis");
