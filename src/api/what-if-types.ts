@@ -1,4 +1,4 @@
-import type { Verdict } from "./result-types.ts";
+import type { Analysis, Verdict } from "./result-types.ts";
 
 export interface Consequences {
   readonly format: "plimsoll-what-if";
@@ -6,6 +6,8 @@ export interface Consequences {
   /** Input that the results leave out. If set, `--check` exits with 1. */
   readonly unread?: Verdict["unread"];
   readonly load: number;
+  /** Set if the design is overloaded. The results then assume that the overload is fixed. */
+  readonly isRelieved?: true;
   /** The number of low-traffic outages that `first` excludes. */
   readonly leftOut: number;
   /** The saved questions that have no result because they lack a target. Omitted if there are none. */
@@ -25,7 +27,12 @@ export interface Consequences {
       /** For such a zone: the components that have no zone count, and are assumed to stay up. */
       readonly withoutZones?: readonly string[];
     };
+    /** `lost`: nearly all of a journey's requests fail or are slow, or the design doesn't recover. */
     readonly verdict: "lost" | "degraded" | "fine";
+    /** All requests, without the outage and from any failover until the repair. */
+    readonly before: Analysis["journeys"][number]["outcome"];
+    readonly after: Analysis["journeys"][number]["outcome"];
+    /** The increase in requests that fail or are slow. */
     readonly failedPerSecond: number;
     /** Components that the outage newly saturates. */
     readonly saturated: readonly { readonly node: string; readonly utilization: number }[];

@@ -97,7 +97,7 @@ test("a spike can be fixed, and a cache failure can be inspected and saved", asy
     await page.getByRole("radio", { name: "All instances" }).check({ force: true });
     const row = page.getByRole("row", { name: /^Link cache/ });
     await row.press("Enter");
-    await expect(blastRadius).toContainText("Follow a link is down");
+    await expect(blastRadius).toContainText("41% of requests fail and 59% are slow", slow);
     // Each of the four shards can serve 5,600 req/s and receives 9,550 req/s.
     await expect.poll(() => utilization(page, "Links DB"), slow).toBeCloseTo(171, 0);
     await blastRadius.getByRole("button", { name: "Save" }).click();

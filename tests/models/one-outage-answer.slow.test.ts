@@ -5,7 +5,6 @@ import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { loadsAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { describeOutcome, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { isOverloaded, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { timedImpact } from "#src/core/transient/timed-impact.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -31,11 +30,21 @@ const reviewed = (name: string) =>
 
 describe("the table, the question, the drill, and the risk", () => {
   it.each([
-    { name: "an instance that overloads the rest", open: search, target: /^index$/ },
-    { name: "a zone", open: reviewed("parcel-final"), target: /zone.*1/ },
-    { name: "a database", open: reviewed("shop-by-service"), target: /postgres/ },
-    { name: "an overloaded design", open: reviewed("ticketing"), target: /locks/ },
-  ])("quote one result for $name", ({ open, target }) => {
+    { open: search, target: /^index$/, impact: "11% of requests fail and 89% are slow" },
+    { open: reviewed("parcel-final"), target: /zone.*1/, impact: "8% of requests are slow" },
+    {
+      open: reviewed("shop-by-service"),
+      target: /catalog-postgres/,
+      impact: "Catalog edits is down, and 12% of requests fail",
+      title: "takes down Catalog edits, and fails 12% of requests",
+    },
+    {
+      open: reviewed("ticketing"),
+      target: /locks/,
+      impact: "Hold seat and Pay are down, and 6.6% of requests fail",
+      title: "takes down Hold seat and Pay",
+    },
+  ])("all say that $impact", ({ open, target, impact, title = impact }) => {
     const state = solve(open());
     const table = whatIf(state.analysis, catalog, {
       load: 1,
@@ -45,14 +54,17 @@ describe("the table, the question, the drill, and the risk", () => {
       table.consequences.find(({ verdict }) => verdict === "lost"),
       "outage",
     );
-    const impact = describeOutcome(row.after);
     const effects = row.loss.effects.map((effect) => ({ ...effect, forMs: 600_000 }));
     const answer = valueOrNull(runToEnd(answerQuestion(state, { type: "failure", effects })));
     const risks = fullReportAt(state.analysis, catalog, 1).risks.map((risk) => `${risk.title} ${risk.impact}`);
-    expect(formatOutageErrors(row)).toEqual([formatOutcome(row.after)]);
+    expect(
+      formatOutageErrors(row)
+        .join()
+        .match(/[\d.]+%/g),
+    ).toEqual(impact.match(/[\d.]+%/g));
     expect(answer?.result).toContain(impact);
     expect(buildDrill(state, row)?.answers.impact).toContain(impact);
-    expect(risks.join("\n")).toContain(impact);
+    expect(risks.join("\n")).toContain(title);
   });
 
   it.each([

@@ -6,9 +6,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
-import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -148,6 +148,7 @@ export function describeUserImpact(design: Design, consequence: Consequence): re
   const total = journeys.some(isWorse) ? [describeOutageImpact(design, consequence)] : [];
   const details = journeys
     .filter(({ after }) => !isDown(after))
+    .sort(ascending(({ after }) => sharesOf(after).ok))
     .flatMap((each) =>
       design.journeys.size > 1 ? describeJourneyImpact(design, each) : describeMissedSlos(design, each),
     );

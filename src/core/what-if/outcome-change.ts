@@ -23,7 +23,7 @@ export function offeredRateOf(outcome: JourneyOutcome): number {
 }
 
 /** Converts one of an outcome's shares to requests per second. */
-export function rateOfShare(outcome: JourneyOutcome, share: number): number {
+function rateOfShare(outcome: JourneyOutcome, share: number): number {
   return Math.max(0, share) * (offeredRateOf(outcome) - (outcome.filteredPerSecond ?? 0));
 }
 

@@ -91,10 +91,8 @@ function describeHarmlessFailures(design: Design, harmless: readonly Consequence
  */
 function describeImpact(design: Design, consequence: Consequence): string {
   const { journeys, interruption, dataLosses, saturated } = consequence;
-  const saturation =
-    saturated.length === 0
-      ? []
-      : [`Saturated: ${formatNameList(saturated.map(({ node }) => nodeName(design, node)))}.`];
+  const causes = saturated.filter(({ blockedBy }) => blockedBy === undefined).map(({ node }) => nodeName(design, node));
+  const saturation = causes.length === 0 ? [] : [`Overloaded: ${formatNameList(causes)}.`];
   if (journeys.length > 0 || interruption !== null)
     return [...describeUserImpact(design, consequence).slice(0, 2), ...saturation].join(" ");
   const [other = ""] = [

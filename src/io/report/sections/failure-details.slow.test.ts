@@ -35,11 +35,11 @@ test("the availability section shows the frequency, impact, duration, detection,
   const text = markdownOf(availabilitySection(contextWithOutages(await drawnShardsDesign())));
   // The region has one 4-hour outage per 175,320 hours (20 years).
   expect(text).toMatch(
-    /\| Region eu-west \| once every 20 years \| Follow a link is down .* \| 4 h \| It has no health check.* \| Route users to another zone or region/,
+    /\| Region eu-west \| once every 20 years \| All requests fail\. \| 4 h \| It has no health check.* \| Route users to another zone or region/,
   );
   expect(text).toMatch(/\| 1 instance of one of 4 × Links \|.* It fails over automatically after 1 min\. \|/);
   // The table repeats the risks from page one, and the text names the components whose failure has no impact.
-  expect(text).toMatch(/\| All of Link cache \|.* Saturated: 4 × Links\. \|/);
+  expect(text).toMatch(/\| All of Link cache \|.* Overloaded: 4 × Links\. \|/);
   expect(text).toMatch(/\| Click counts \|.* backlog for Click counter reaches .* messages/);
   expect(text).toMatch(
     /Users aren't affected by the failure of one instance of any of the following: DNS, .* and Click counter\./,
