@@ -167,7 +167,7 @@ it("lists a cache whose outage overloads the database under the other risks, and
   ).toEqual([
     "Redis goes down: 0% hit rate",
     "PostgreSQL gets 40,000 req/s: 125% of capacity",
-    "Users: reads: 100% errors",
+    "Users: reads: 20% fail, 80% slow",
   ]);
   expect(outcome).toBe("mitigates");
   expect(after.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);
@@ -228,7 +228,8 @@ it("offers to spread the keys of a hot shard, also if its replicas are overloade
   const settings = { hotShardShare: 0.4, replicasPerShard: 2, readFrom: "replicas" };
   const edit = { nodeSettings: { postgresql: settings } };
   const before = analyze(unwrap(applyFix(design, { fix: { title: "Skew", edit }, kinds: kindDirectory })));
-  expect(titles(before.overloads)).toEqual([expect.stringMatching(/^PostgreSQL replicas get 200,000 req\/s/)]);
+  expect(titles(before.overloads)).toEqual(["PostgreSQL replicas are overloaded"]);
+  expect(before.overloads[0]?.impact).toMatch(/ is 200,000.req\/s/);
   for (const risk of [before.overloads[0], before.risks.find(({ rule }) => rule === "structure.hot-shard")]) {
     const { fix, outcome, after } = withFix(before, risk);
     expect([fix.title, outcome, after.overloads]).toEqual([

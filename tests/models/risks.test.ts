@@ -43,7 +43,7 @@ describe("risks", () => {
     expect(first).toMatchObject({ severity: "critical", nodes: ["a"], title: "a is overloaded" });
     expect(second).toMatchObject({ severity: "critical", nodes: ["b"], title: "b is overloaded" });
     expect(second?.evidence["backlogGrowthPerSecond"]).toBeCloseTo(0, 6);
-    expect(second?.impact).toMatch(/^Demand is 120\sreq\/s, but it can handle only 100/);
+    expect(second?.impact).toMatch(/^Demand is 120\sreq\/s, or 120% of the 100/);
     const slowCaller: DesignText = {
       ...equalCapacity,
       nodes: [client, ["a", "service", serves(20)], ["b", "worker", serves(10)]],

@@ -114,13 +114,10 @@ describe("bottleneck attribution with blocking I/O", () => {
     );
   });
 
-  it("reports one critical risk at the disk, and low-severity risks for its blocked callers", () => {
+  it("reports one critical risk at the disk, which names its blocked callers", () => {
     const risks = reportOf(blockingDesign).report.risks.filter(({ rule }) => rule === "structure.saturated");
     expect(risks.filter(({ severity }) => severity === "critical").map(({ nodes }) => nodes[0])).toEqual(["disk"]);
-    expect(risks.find(({ nodes }) => nodes[0] === "web")).toMatchObject({
-      severity: "low",
-      title: "web is saturated because it blocks on disk",
-    });
+    expect(risks).toMatchObject([{ impact: expect.stringContaining("It blocks web") }]);
   });
 
   it("reports the caller as the bottleneck if it has too few threads", () => {

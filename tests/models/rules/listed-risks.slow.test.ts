@@ -89,7 +89,7 @@ it.each([
 it("lists a backlog at a default capacity first, and then each single point of failure", () => {
   const entries = entriesOf("users writes 900/s -> api x1 -> tax service x1 ~> sqs -> worker x2 -> crm (external) 2 s");
   expect(entries.slice(0, 3).map(({ title }) => title)).toEqual([
-    "Worker may be overloaded",
+    "Worker is overloaded",
     "API outage fails all requests",
     "Tax service outage fails all requests",
   ]);
@@ -158,7 +158,7 @@ it.each([
   ["users 900/s -> api -> mysql; scheduler 3/s -> worker -> mysql: x20 in a transaction", /Worker competes/],
   ["users 100/s -> api -> a (mysql): on write; api -> b (mysql): on read; a => b", /replica goes down, \d+.reads/],
   ["users 90/s p99 < 400ms -> api -> duo (external) 350 ms", /async if they don't need its result/],
-  ["users writes 300/s p99 < 3s -> api -> stripe", /^Stripe gets.*Also: .* latency SLO/],
+  ["users writes 300/s p99 < 3s -> api -> stripe", /^Stripe is overloaded.*Also: .* latency SLO/],
   ["users reads 90/s 99.97% availability -> alb -> api -> postgres x1", /outage.*Also:.*availability SLO/],
   ["users 3000/s -> alb -> api x2", /instance outage.*depends on the default capacity of API/],
 ])("describes the cause in %s", (text, expected) => {
@@ -186,7 +186,10 @@ it("leaves time for lock waits in the timeouts above a database write", () => {
 it.each(["transcoder", "transcoder x12"])("blames the partitions if they limit %s", (worker) => {
   const { nodes, risks } = reportOf(sketchFrom(`users writes 900/s -> api ~> kafka (4 partitions) -> ${worker}`));
   expect(nodes.find(({ id }) => id === "transcoder")?.limitingResource).toBe("Partitions");
-  expect(listedRisks(risks)[0]?.title).toBe("Transcoder needs more than the 4 partitions of Kafka");
+  expect(listedRisks(risks)[0]).toMatchObject({
+    title: "Transcoder is overloaded",
+    impact: expect.stringContaining("It needs more than the 4 partitions of Kafka"),
+  });
 });
 
 it("counts only a region's own writes as lost if both regions take writes", () => {

@@ -106,7 +106,7 @@ it("summarizes merged managed services by the one with the most downtime", () =>
 it("lists an overload at a default capacity first, and no low section above a high one", () => {
   const { report, entries } = analyze("users 12k/s -> service x2 ~> queue");
   expect(entries.slice(0, 2).map(({ severity, title }) => `${severity}: ${title}`)).toEqual([
-    "medium: Service may be overloaded",
+    "medium: Service is overloaded",
     "high: Queue has no consumer",
   ]);
   expect(formatFindingLines(report).filter((line) => / \(\d+\)$/.test(line))).toEqual([

@@ -162,7 +162,7 @@ it("reports a day of data at risk with daily backups even if no RPO is set", () 
 it.each([
   [1000, 200, null],
   [10, 200, "j would miss its p50 latency SLO of 10\u00a0ms"],
-  [1000, 4, "more j requests would fail"],
+  [1000, 4, "more j requests would fail or be slow"],
 ])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, exceededLimit) => {
   const text: DesignText = {
     nodes: [

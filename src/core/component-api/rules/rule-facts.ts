@@ -5,7 +5,7 @@ import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/an
 import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import type { Fix, OutageImpact } from "#src/core/results/finding.ts";
-import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Role } from "../visit-context.ts";
 
@@ -175,7 +175,7 @@ export interface ChangedDesign {
   /** Returns the multiple of peak load at which a node saturates, or infinity. Doesn't trigger a solve. */
   saturationLoadOf(id: string): number;
   /** Returns null if the node doesn't exist. */
-  node(id: string): NodeDemand | null;
+  node(id: string): NodeLoad | null;
   journey(id: string): ChangedJourney | null;
   /** Returns the outage table's result for the query's effects, or null if they harm no requests. */
   outage(): OutageFacts | null;

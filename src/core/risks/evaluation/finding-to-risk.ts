@@ -2,10 +2,12 @@ import type { Rule } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
+import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { noteAssumption } from "./assumed-overload.ts";
 import { completeFinding } from "./complete-finding.ts";
@@ -91,7 +93,9 @@ function overloadEvidence({ id, reads, supersedes = [] }: Rule, { metrics }: Nod
 function noteScaledNodes(design: DesignFacts, ids: readonly string[]): readonly string[] {
   const scaled = ids.flatMap((id) => itemById(design.nodes, id) ?? []).filter(({ today }) => isOverloaded(today));
   if (scaled.length === 0) return [];
-  return [`These numbers apply after ${listNames(scaled)} ${scaled.length === 1 ? "gets" : "get"} more capacity.`];
+  return [
+    `These numbers assume enough capacity to run ${listNames(scaled)} at about ${formatPercent(utilizationTarget)} utilization.`,
+  ];
 }
 
 function settingsToConfirm(assumption: Assumption | null): readonly MissingSetting[] {

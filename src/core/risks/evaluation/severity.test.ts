@@ -63,7 +63,8 @@ describe("overload severity", () => {
     expect(report.risks[0]).toMatchObject({
       rule: saturated,
       severity: "medium",
-      impact: expect.stringContaining("Can one a handle 500 req/s? The default is 100 req/s per instance."),
+      title: "a is overloaded",
+      impact: expect.stringMatching(/^Demand is 500.req\/s, or 500% of the 100.req\/s capacity.* is an assumption\.$/),
       prevention: expect.stringMatching(/^Set or confirm its capacity/),
       missing: [{ of: "a", setting: "capacityPerSecond" }],
     });
@@ -88,13 +89,13 @@ describe("overload severity", () => {
 
   it("isn't critical if a scenario slows down an assumed capacity", () => {
     const { risks } = analyze(chain(50, [newComponent("worker", { instances: 1 })]), [{ type: "slow", target: "a" }]);
-    expect(risks[0]).toMatchObject({ severity: "medium", impact: expect.stringContaining("it handles 10 req/s") });
+    expect(risks[0]).toMatchObject({ severity: "medium", impact: expect.stringMatching(/the 10.req\/s capacity/) });
   });
 
   it("is medium if the component can't scale out", () => {
     expect(riskOf(chain(50_000, [newComponent("relational-database")]), saturated)).toMatchObject({
       severity: "medium",
-      title: expect.stringContaining("a typical instance handles"),
+      title: "a is overloaded",
     });
   });
 
@@ -108,7 +109,8 @@ describe("overload severity", () => {
       chain(300, [newComponent("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
     expect(riskOf(provider({ rateLimitPerSecond: "product" }), "external.rate-limited")).toMatchObject({
       severity: "medium",
-      title: "a gets 300 req/s; the default quota is 100",
+      title: "a rate limits 67% of calls",
+      impact: expect.stringMatching(/^Demand is 300.req\/s, and its quota is 100.* That limit is a default\.$/),
     });
     expect(riskOf(provider({}), "external.rate-limited")?.severity).toBe("critical");
   });
@@ -118,7 +120,8 @@ describe("overload severity", () => {
     const lastEdge = { settings: { condition: "write" }, guessed: { condition: "side-effect" } };
     expect(riskOf(chain(500, nodes, { lastEdge }), saturated)).toMatchObject({
       severity: "medium",
-      title: "b is overloaded if every write at a calls b",
+      title: "b is overloaded",
+      impact: expect.stringContaining("This assumes that every write at a calls b."),
     });
     expect(riskOf(chain(500, nodes, { lastEdge: { ...lastEdge, guessed: {} } }), saturated)?.severity).toBe("critical");
   });

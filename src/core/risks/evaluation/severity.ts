@@ -258,10 +258,10 @@ function minSeverityOf(
   return isNoticeable && component?.metrics.availabilityFrom !== "service-level" ? "medium" : "low";
 }
 
-function isRedundant(rule: string, { metrics, today }: NodeFacts): boolean {
+function isRedundant(rule: string, { metrics }: NodeFacts): boolean {
   if (rule === "structure.push-overload") return metrics.saturatedBy !== null;
   if (!headroomRules.has(rule) || rule === "websocket.connection-limit") return false;
-  return isOverloaded(today) || (metrics.autoSized === true && !exceedsTarget(metrics.demandUtilization));
+  return isOverloaded(metrics) || (metrics.autoSized === true && !exceedsTarget(metrics.demandUtilization));
 }
 
 function ceilingWithoutSlo(rule: string, finding: CompleteFinding, design: DesignFacts, isSketch: boolean): Severity {

@@ -154,7 +154,7 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
   const { report, resolved, nameOf } = context;
   const blocked = report.nodes.filter(({ state, blockedBy }) => state === "blocked" && blockedBy === node.id);
   const names = formatNameList(blocked.map(({ id }) => nameOf(id)));
-  const backlogs = [node, ...blocked].flatMap((each) => {
+  const backlogs = (blocked.length > 0 ? blocked : [node]).flatMap((each) => {
     const hasMessages = each.backlog !== null || limitsDelivery(resolved.nodeById.get(each.id));
     const growth = each.backlog?.growthPerSecond ?? each.backlogGrowthPerSecond;
     const subject = each === node ? "Its backlog" : `The backlog of ${nameOf(each.id)}`;

@@ -10,6 +10,8 @@ import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -73,6 +75,9 @@ export const aggressiveTimeout = nodeRule({
       if (timeoutMs === node.settings["longestAnswerMs"]) return [];
       const attempts = (call.retries + 1) * (1 + maxOf(inner, ({ retries }) => retries, 0));
       const isBelowP99 = p99Ms > timeoutMs;
+      // Queueing at an assumed limit is no more certain than the overload that follows it.
+      const isAssumed =
+        exceedsTarget(to.metrics.demandUtilization) && assumedLimitOf(to.definition, to.metrics) !== null;
       const suggestedMs = roundUpToNice(1.2 * Math.max(p99Ms, downstreamMs));
       return [
         {
@@ -81,6 +86,7 @@ export const aggressiveTimeout = nodeRule({
           budgetImpact: isBelowP99
             ? failsConstantly(0.01)
             : { [call.retries > 0 ? "lost" : "degraded"]: 1, minutesPerYear: hangMinutesPerYear },
+          ...(isAssumed && { maxSeverity: "medium" }),
           ...(!isBelowP99 && { minSeverity: "medium", maxSeverity: "medium" }),
           title: isBelowP99
             ? `${node.name} times out on calls to ${to.name} that would succeed`

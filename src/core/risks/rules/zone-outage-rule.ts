@@ -24,6 +24,7 @@ import type {
   StructuralSearch,
   StructureContext,
 } from "../evaluation/structural-rule.ts";
+import { requestPathOf } from "../evaluation/user-impact.ts";
 
 /** A zone count is set, and a zone outage takes down a component or overloads the instances that remain. */
 export const zoneOutageRule: StructuralRule = {
@@ -69,8 +70,9 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
   const percentOfFailures = (id: string): number =>
     isFailing ? Math.round((100 * (rateOf(id) - before.failedPerSecond)) / harmedPerSecond) : 0;
   // An overload can harm requests without failing any, and a stopped component can be harmless.
-  const harmOf = (id: string): number =>
-    Math.max(percentOfFailures(id), isFailing && overloaded.includes(id) ? 0.5 : 0);
+  const onRequestPath = new Set([...requestPathOf(design)].map(({ id }) => id));
+  const slowsRequests = (id: string): boolean => isFailing && overloaded.includes(id) && onRequestPath.has(id);
+  const harmOf = (id: string): number => percentOfFailures(id) + Number(slowsRequests(id));
   const causes = unique([...stopped, ...overloaded])
     .flatMap((id) => itemById(design.nodes, id) ?? [])
     .filter(({ visits, role, id }) => visits.length > 0 && (role !== "replica" || overloaded.includes(id)))

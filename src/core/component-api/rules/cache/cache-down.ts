@@ -72,7 +72,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
       evidence: {
         arrivalsWithCachePerSecond: origin.metrics.demandPerSecond,
         arrivalsWithoutPerSecond: arrivalsPerSecond,
-        capacityPerSecond: arrivalsPerSecond / utilization,
+        capacityPerSecond: without?.node(worst.id)?.capacityPerSecond ?? null,
         utilizationWithout: utilization,
       },
       impact: `Load on ${origin.name} would rise from ${formatRateOf(origin.metrics.demandPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,

@@ -27,7 +27,7 @@ export const rateLimitedRule: FailureRule<object> = {
     const rejectedPerSecond = shareRefused * demandPerSecond;
     const verb = isOverloaded(node.metrics) ? "is overloaded and rate limits" : "rate limits";
     return {
-      title: `${node.name} ${verb} ${formatPercent(shareRefused)} of calls`,
+      title: `${node.name} ${verb} ${formatPercent(shareRefused, { digits: 2 })} of calls`,
       budgetImpact: failsConstantly(shareRefused),
       evidence: {
         callsPerSecond: demandPerSecond,

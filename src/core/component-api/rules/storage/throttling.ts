@@ -18,6 +18,8 @@ export const storageThrottlingRule: FailureRule<object> = {
     const { capacityPerSecond, imbalance, demandUtilization: busiest } = metrics;
     const instances = instancesOf(node);
     if (capacityPerSecond === null || !isOverloaded(metrics) || !saturates(busiest)) return null;
+    // Callers that block on it never send the excess. The general rule reports that overload.
+    if (node.callers.some(({ from }) => from.metrics.blockedBy === node.id)) return null;
     const limitPerSecond = (capacityPerSecond * (imbalance?.busiestOverMean ?? 1)) / instances;
     const askedPerSecond = busiest * limitPerSecond;
     const shareRefused = Math.max(0, 1 - 1 / busiest);
