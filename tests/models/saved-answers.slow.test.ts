@@ -46,7 +46,7 @@ test("the fixes for a zone outage keep a gateway scaling in a spike, and a fixed
   expect(failedShareOf(timed(fixed, [sale]).impact)).toBeLessThan(0.02);
   const pinned = edited(billing, { nodeSettings: { "api-gateway": { instances: 3 } } });
   expect(runToEnd(describeWorsenedAnswers(solve(withSaved(billing, sale)), pinned))).toEqual([
-    "Worsens “Q0”: its error rate rises from 1% to 100%.",
+    "Worsens “Q0”: its error rate rises from 1% to 99.66%.",
   ]);
 });
 

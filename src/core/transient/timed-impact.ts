@@ -148,8 +148,8 @@ export function* timedImpact(
   const period = steps.slice(0, stepsWithErrors);
   const usualOutcomes = outcomesOf(normalNetwork);
   const journeys = normal.compiled.model.journeyIds.map((id, index): TimedJourney => {
-    const steady = required(normal.solution().journeys[index], "journey result").outcome;
-    const own = usualOutcomes[index] ?? steady;
+    const own = required(usualOutcomes[index], "journey outcome");
+    const steady = normal.solution().journeys[index]?.outcome ?? own;
     // Both sides of a change must come from one model, or it could read as an improvement.
     const before = failsDifferently(steady, own) ? own : steady;
     return {

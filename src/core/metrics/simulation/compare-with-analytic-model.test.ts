@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 
 const approximate = { kind: "approximation", model: "Rule of thumb", source: "", typicalErrorPercent: 10 } as const;
@@ -46,7 +46,7 @@ function rowsFor(mean: number | null, exactness: typeof approximate | typeof exa
     nodes: [],
     edges: [{ id: "e", callsPerSecond: 0, intervals: { callsPerSecond: 0 } }],
   };
-  return compareWithAnalyticModel(analytic as unknown as AnalysisReport, measured as unknown as SimulationReport);
+  return compareWithAnalyticModel(analytic as unknown as SolverReport, measured as unknown as SimulationReport);
 }
 
 const verdictOnMean = (mean: number | null, exactness: typeof approximate | typeof exact) =>
@@ -103,7 +103,7 @@ test("zero observed events agree only with a low predicted rate", () => {
         journeys: [],
         edges: [],
         nodes: [{ ...node, rejectedPerSecond: analytic, waitMs: waits, residenceMs: waits, exactness }],
-      } as unknown as AnalysisReport,
+      } as unknown as SolverReport,
       {
         seconds: 10,
         replications: 8,
