@@ -142,8 +142,8 @@ function describeDemand(report: AnalysisReport, node: NodeReport): string {
   const utilization = formatUtilization(quoted.demandUtilization);
   const capacity = formatRateOf(quoted.capacityPerSecond);
   const hasReplicas = itemById(report.nodes, replicaSetId(ownerId(node.id))) !== undefined;
-  const part = ownerId(node.id) === node.id ? "the primary alone" : "the replicas alone";
-  const scope = quoted === node ? part : "the primary and its replicas";
+  const ownScope = ownerId(node.id) === node.id ? "the primary alone" : "the replicas alone";
+  const scope = quoted === node ? ownScope : "the primary and its replicas";
   const subject = hasReplicas ? `Demand on ${scope}` : "Demand";
   if (quoted.capacityPerSecond === null) return `${subject} is ${demand}.`;
   return `${subject} is ${demand}, or ${utilization} of the ${capacity} capacity.`;

@@ -68,7 +68,7 @@ const stormUtilization = 0.9;
  */
 function stormFixFor(design: DesignFacts, component: NodeFacts): Pick<Finding, "fix"> {
   const { instances, retrySafeUpToLoad, timeToCollapseSeconds } = component.metrics;
-  // A count from an overloaded component would rest on capacity that it doesn't have.
+  // A count from an overloaded component would assume capacity that it doesn't have.
   const canSize = component.isScalable && !saturates(component.today.demandUtilization);
   const isFrequent = (timeToCollapseSeconds ?? frequentStormSeconds) < frequentStormSeconds;
   if (isFrequent && canSize && instances !== null && retrySafeUpToLoad !== null)
