@@ -25,7 +25,7 @@ function expectOneScreen(output: string): void {
 
 test.each(sampleOf(realisticDesigns, 9))("$id fits one screen, also if overloaded", async ({ text, fileName }) => {
   const overloaded = await run(text, { load: 50 }, fileName);
-  expect(overloaded).toMatch(/^.* at 50× peak load\n.* is overloaded\./);
+  expect(overloaded).toMatch(/^.* at 50× peak load\n.* is overloaded(, so .+ SLOs?)?\./);
   for (const output of [overloaded, await run(text, {}, fileName)]) {
     expectOneScreen(output);
     expect(output).toMatch(/\nJourney .*\n(.+\n)+\nBusiest components.*\n(.+\n){5}\nUse --all for /);

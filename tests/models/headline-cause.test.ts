@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatJourneyAvailability, formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { formatJourneyAvailability, formatSlo, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -50,4 +50,19 @@ test("an overload misses an availability SLO without lowering the displayed avai
     "availability of Buy misses its SLO because 20% of requests fail and 80% are slow",
   ]);
   expect(journeys.map((journey) => formatJourneyAvailability(verdict, journey)).join()).toMatch(/^99\.\d+%$/);
+});
+
+test.each([
+  ["99%", "near"],
+  ["99.9999%", "missed"],
+])("an overload at a default capacity with a %s SLO is rated %s", (target, status) => {
+  const { design, report } = solveText(`users 5000/s ${target} availability -> api x1`);
+  expect(verdictStatus(design, report)).toBe(status);
+});
+
+test("an overload isn't blamed for an SLO that outages alone miss", () => {
+  const { design, report } = solveText(
+    `journey Buy: 5000/s 99.9999% availability { users -> ${service("api", 4000)} }`,
+  );
+  expect(formatLead(design, report)).toMatch(/^API is overloaded\. /);
 });

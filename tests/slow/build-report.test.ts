@@ -145,7 +145,7 @@ describe("the report's first page", () => {
     const design = await templateDesign("url-shortener");
     // Two journeys at 100,000 req/s each exceed the Redirect API's capacity of 64,000 req/s.
     expect(reportFor(withJourneys(design, { ratePerSecond: 100_000 }))).toMatch(
-      /\*\*FAIL: .* is overloaded\. It gets [\d,]+ req\/s and handles about [\d,]+\.\*\*/,
+      /\*\*FAIL: .* is overloaded, so .* SLOs?\. It gets [\d,]+ req\/s and handles about [\d,]+\. Overall, .*\*\*/,
     );
     const strict = reportFor(withJourneys(design, { latencyTargets: [{ percentile: 99, ms: 5 }] }));
     expect(strict).toMatch(
@@ -159,7 +159,7 @@ describe("the report's first page", () => {
 
   test("doesn't fail a design that's overloaded only at an assumed capacity", () => {
     expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toMatch(
-      /\*\*AT RISK: .* is overloaded\..*\*\* Its capacity is an assumption/,
+      /\*\*AT RISK: .* is overloaded[.,].*\*\* Its capacity is an assumption/,
     );
   });
 
@@ -265,7 +265,7 @@ test("only the full report shows the diagram at max throughput and after the wor
       .map(({ alt }) => alt),
   ).toEqual([
     "At max throughput. Limited by the latency SLO of Follow a link.",
-    "Failure of Link cache. Saturated: 4 × Links.",
+    "Failure of Link cache. Overloaded: 4 × Links.",
   ]);
 });
 

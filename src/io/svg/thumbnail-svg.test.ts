@@ -4,6 +4,7 @@ import { iconKey, icons } from "#library/icons.ts";
 import { palettes } from "#src/core/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import { renderThumbnailSvg } from "./thumbnail-svg.ts";
@@ -39,7 +40,11 @@ test("a thumbnail with a report marks overloaded components", async () => {
   const design = await templateDesign("url-shortener");
   const report = reportOf(design);
   const renderAt = (demandUtilization: number) => {
-    const nodes = report.nodes.map((row) => ({ ...row, demandUtilization }));
+    const nodes = report.nodes.map((row) => ({
+      ...row,
+      demandUtilization,
+      state: componentState({ utilization: demandUtilization }),
+    }));
     return renderThumbnailSvg(design, catalog, "light", { ...report, nodes });
   };
   expect(renderAt(0.4)).toBe(renderThumbnailSvg(design, catalog, "light"));

@@ -123,15 +123,26 @@ export function sloBeforeOverloads(design: Design, report: HeadlineReport): SloR
 }
 
 /** Returns the IDs of the journeys that miss an SLO because of an overload. */
-export function journeysMissingSlos(verdict: Verdict, { journeys }: Overload): readonly string[] {
-  const missed = missedSlos(verdict);
-  return journeys.filter((id) => missed.some((slo) => slo.type !== "budget" && slo.journey === id));
+export function journeysMissingSlos({ slos }: Verdict, overload: Overload): readonly string[] {
+  const missed = slos.filter((slo) => isMissedBecauseOf(overload, slo));
+  return overload.journeys.filter((id) => missed.some((slo) => slo.type !== "budget" && slo.journey === id));
+}
+
+/** Whether the requests that an overload fails or slows are enough to miss an SLO that outages alone don't miss. */
+export function isMissedBecauseOf({ journeys }: Overload, slo: SloResult): boolean {
+  if (slo.met || !isEvaluated(slo) || slo.type === "budget" || !journeys.includes(slo.journey)) return false;
+  return slo.type === "latency" ? slo.actual === null : slo.outcome !== undefined;
 }
 
 /** Whether the design fails only because of capacities that are defaults or guesses. */
 function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
-  const isAssumed = report.verdict.overloads?.every(({ node }) => hasAssumedLimit(design, report, node)) === true;
-  return isAssumed && sloBeforeOverloads(design, report) === undefined;
+  const { overloads } = report.verdict;
+  if (overloads === undefined) return false;
+  const isExplained = (slo: SloResult): boolean => overloads.some((overload) => isMissedBecauseOf(overload, slo));
+  return (
+    missedSlos(report.verdict).every(isExplained) &&
+    overloads.every(({ node }) => hasAssumedLimit(design, report, node))
+  );
 }
 
 /** Whether the component that's about to collapse has a capacity that is only a default or a guess. */

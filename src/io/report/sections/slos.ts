@@ -64,7 +64,7 @@ function sloRow({ design, report, likely }: SloContext, row: RankedJourney, with
   const predicted = (slo: SloResult): Cell =>
     noted(
       { text: formatSloValues(slo).actual, ...(!slo.met && isEvaluated(slo) && { tone: "missed" }) },
-      likely && formatResultRange(slo, likely),
+      slo.actual === null ? null : likely && formatResultRange(slo, likely),
       "likely ",
     );
   const overload = slos[0] && formatLikely(null, itemById(likely?.journeys ?? [], journey.id)?.overloadChance);
