@@ -28,6 +28,8 @@ interface Subject {
   readonly slowedJourney?: string | undefined;
   /** Limits it to the time before or after failovers and health checks. */
   readonly phase?: "brief" | "lasting" | undefined;
+  /** The overloads that the outage table blames, in its order. */
+  readonly blamedByTable?: readonly string[];
 }
 
 /** Returns the cause that fails the most requests, as a clause. A failure is followed by the overload that it leads to. */
@@ -35,7 +37,7 @@ export function mainCause(
   { design, catalog }: SolvedState,
   effects: readonly ScenarioEffect[],
   timed: TimedResult,
-  { slowedJourney = "", phase }: Subject = {},
+  { slowedJourney = "", phase, blamedByTable = [] }: Subject = {},
 ): string | null {
   const { impact, failovers, undetected, normal, settled, network } = timed;
   const { down, zoneLosses, errorRatio } = settled.compiled.state;
@@ -123,7 +125,11 @@ export function mainCause(
   const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
   // An overload that only messages wait for doesn't explain what happens to requests.
   const relevant = awaiting.length > 0 && failures.length > 0 ? [] : overloaded;
-  const [overload] = are([...overloaded.filter(delaysJourney), ...relevant].slice(0, 1), "overloaded", rejectedBy);
+  const [overload] = are(
+    [...blamedByTable, ...overloaded.filter(delaysJourney), ...relevant].slice(0, 1),
+    "overloaded",
+    rejectedBy,
+  );
   const lasting = [...ofZone, ...ofEffects, ...(overload ? [overload] : [])];
   const ofScaling = causeOf(
     blamed,

@@ -15,6 +15,7 @@ import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { isWorse } from "#src/core/what-if/outcome-change.ts";
+import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { mainCause } from "./timed-causes.ts";
 import { alreadyFails, failedShareOf, mostSlowed } from "./timed-rows.ts";
 
@@ -48,11 +49,15 @@ export function timedLead(
     return { outcome, result, reason: `because ${cause}.${more}` };
   };
   if (errors !== null) {
-    const cause = mainCause(state, effects, timed, { phase: quote?.phase });
+    const blamedByTable = outage && quote?.phase === "lasting" ? awaitedOverloads(state, outage) : [];
+    const cause = mainCause(state, effects, timed, { phase: quote?.phase, blamedByTable });
+    // The outage table has no autoscaling, so its impact can end long before the repair.
+    const isReplaced = timed.fleets.some(({ node, lost }) => lost > 0 && blamedByTable.includes(node));
+    const result = isReplaced ? `Until failed instances are replaced, ${errors}` : capitalize(errors);
     const brief = quote?.phase === "lasting" && (outage?.transition ?? outage?.interruption);
     const scope = brief ? `with the extra errors of the first ${duration(brief.lastsMs)}` : "in total";
     const totals = quote && impact.failedRequests > 1 ? [`${scope}, ${describeCount(impact)}`] : [];
-    return lead(capitalize(errors), cause, [...totals, ...aftermath]);
+    return lead(result, cause, [...totals, ...aftermath]);
   }
   const [none, near] = impact.failedRequests > 1 ? ["Almost no", "near"] : ["No", "at"];
   const usualShare = formatShare(sharesOf(impact.before).failed);
@@ -74,6 +79,11 @@ export function timedLead(
     result: unchanged,
     reason: failures.length > 0 ? `while ${formatShortList(failures)}.` : noBacklog,
   };
+}
+
+function awaitedOverloads({ analysis }: SolvedState, { saturated, journeys }: Consequence): readonly string[] {
+  const harmed = journeys.filter(isWorse).map(({ id }) => id);
+  return saturated.flatMap(({ node, blockedBy }) => (!blockedBy && waitsFor(analysis, harmed, node) ? node : []));
 }
 
 function isSevere({ recoveryMs, lostMessages, deadLetters, journeys }: TimedImpact): boolean {
