@@ -29,10 +29,16 @@ describe("the lead sentence", () => {
     ["users 1k/s -> api -> orders db", "Handles 1,000 req/s. Orders DB is the first limit, at about 5,600."],
     [
       "users 12k/s -> api -> orders db",
-      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Its capacity is an assumption.",
+      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Overall, 53% of requests fail and 47% are slow. Its capacity is an assumption.",
     ],
-    ["users 900/s -> api x2 (capacityPerSecond: 300)", "API is overloaded. It gets 900 req/s and handles about 600."],
-    ["users 500/s -> api -> stripe", "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s."],
+    [
+      "users 900/s -> api x2 (capacityPerSecond: 300)",
+      "API is overloaded. It gets 900 req/s and handles about 600. Overall, 33% of requests fail and 67% are slow.",
+    ],
+    [
+      "users 500/s -> api -> stripe",
+      "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s. Overall, 80% of requests fail.",
+    ],
     [
       "users 1k/s -> api -> orders db: 50%",
       "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 req/s in total.",

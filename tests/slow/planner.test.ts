@@ -82,7 +82,7 @@ describe("planning for capacity", () => {
         from: 1,
         to: 4,
         settings: { instances: 4 },
-        because: { of: "headroom", node: "api", utilization: 2.5 / 3 },
+        because: { of: "headroom", node: "api", utilization: expect.closeTo(2.5 / 3, 11) },
         utilizationBefore: 2.5,
         utilizationAfter: 0.625,
       },

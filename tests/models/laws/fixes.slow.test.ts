@@ -1,11 +1,13 @@
 // Law 6 of "The result" in docs/architecture.md: applying a fix gives the result and the price that it promised.
+
 import { expect, test } from "vitest";
 import { answerWithEdits } from "#src/api/answer-with-edits.ts";
 import { editDesign } from "#src/api/edit-design.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import { formatActionCost } from "#src/core/advice/lead-fix.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { mostThrottledOf } from "#src/core/metrics/text/format-verdict.ts";
+import { leadSentence, overloadedComponents } from "#src/core/metrics/text/lead-sentence.ts";
 import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
@@ -18,7 +20,8 @@ function* brokenPromises(design: Design, load: number): Generator<string> {
   const state = solveWithoutRisks(design, { load }, { pathsOf: [] });
   const before = state.report;
   const { text, fixes, edits } = answerWithEdits(state, before);
-  const { node } = leadSentence(design, before);
+  // A headline about an SLO has no component of its own.
+  const node = leadSentence(design, before).node ?? overloadedComponents(before)[0] ?? mostThrottledOf(before)?.id;
   if (before.verdict.overloaded && fixes.length === 0) yield `no fix for: ${text}`;
   for (const [index, fix] of fixes.entries()) {
     const edit = edits[index] ?? "";
