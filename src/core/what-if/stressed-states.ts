@@ -3,11 +3,13 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/precision.ts";
+import { failoverTimes, stateAfter } from "./assess-outage.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";
 import { relievedAnalysis } from "./relieved.ts";
-import { deployedBase, evaluateVariant } from "./variant.ts";
+import { withFailures } from "./settle-cascade.ts";
+import { deployedBase, evaluateVariant, type Variant } from "./variant.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
 /**
@@ -26,7 +28,8 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
   const stressed: StressedState[] = [];
   const add = (load: number, outage: Outage | null): void => {
     const deployed = outage === null ? analysis : relievedAnalysis(analysis, catalog, load);
-    const variant = evaluateVariant(deployedBase(deployed, catalog), { effects: outage?.effects ?? [] }, load);
+    const initial = evaluateVariant(deployedBase(deployed, catalog), { effects: outage?.effects ?? [] }, load);
+    const variant = initial && outage?.scope === "zone" ? afterFailovers(deployed, catalog, initial, outage) : initial;
     if (variant === null) return;
     const { nodes, edges } = variant.report();
     stressed.push({ loss: outage, load, lost: [...variant.compiled.state.down], figures: { nodes, edges } });
@@ -40,6 +43,13 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
   );
   if (worst !== undefined) add(whatIf.load, worst.loss);
   return { ...whatIf, stressed };
+}
+
+/** Returns the lasting state, which is the one that the outage table describes. */
+function afterFailovers(before: PreparedAnalysis, catalog: Catalog, initial: Variant, outage: Outage): Variant | null {
+  const { state } = initial.compiled;
+  const failovers = failoverTimes(before.compiled.resolved, state, outage);
+  return withFailures(initial, catalog, stateAfter(state, failovers, []));
 }
 
 function peakUtilizationOf({ saturated, moreLoaded }: Consequence): number {

@@ -112,8 +112,9 @@ function headline({ design, report }: ReportContext): string {
 
 function failureRow(facts: OutageFacts, similar: readonly Consequence[]): readonly string[] {
   const { design, consequence } = facts;
-  const { interruption, loss, aftermath } = consequence;
-  const outageMs = interruption?.lastsMs ?? loss.repairMs;
+  const { interruption, loss, aftermath, journeys, backlogs } = consequence;
+  const endsWithFailover = interruption !== null && journeys.length + backlogs.length === 0;
+  const outageMs = endsWithFailover ? interruption.lastsMs : loss.repairMs;
   const afterMs = aftermath === null ? 0 : aftermath.lastsMs;
   const lastsMs = outageMs === null || afterMs === null ? null : outageMs + afterMs;
   const answers = userDrillAnswers(design, consequence);
