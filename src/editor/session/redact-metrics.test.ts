@@ -14,7 +14,7 @@ test("a component whose metrics stay visible still hides its auto-sized count", 
     demandPerSecond: 1,
     capacityPerSecond: 2,
     demandUtilization: 0.5,
-    state: "ok",
+    state: "ok" as const,
   };
   const api = { ...load, id: "api", availability: 1, autoSized: true, instances: 15 } as const;
   expect(redactMetrics(["api"], new Map([["api", api]])).nodeMetrics?.get("api")).toEqual({ ...api, instances: null });
