@@ -66,3 +66,8 @@ test("an overload isn't blamed for an SLO that outages alone miss", () => {
   );
   expect(formatLead(design, report)).toMatch(/^API is overloaded\. /);
 });
+
+test("a load within rounding error of the capacity has unbounded latency", () => {
+  const { design, report } = solveWithoutRisks(sketchFrom("users 4000/s p99 < 1s -> api x2"), { load: 1 - 1e-14 });
+  expect(formatLead(design, report)).toMatch(/^API is overloaded, so .* all requests are slow\./);
+});

@@ -114,7 +114,8 @@ function solveErlangArrivals({ servers, offeredLoad, arrivalPhases, variability 
 
 function solveUnbounded(spec: QueueSpec): QueueSolution | null {
   const { servers, offeredLoad, arrivalScv, variability } = spec;
-  if (offeredLoad >= servers) return null;
+  // Rounding can leave a load of exactly 100% just below it, where the wait would be finite but astronomical.
+  if (offeredLoad >= servers * (1 - 1e-12)) return null;
   const erlang = solveErlangArrivals(spec);
   if (erlang !== null) return erlang;
   const utilization = offeredLoad / servers;

@@ -201,7 +201,7 @@ function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationS
     abandonedFraction: Math.min(1, abandoned / arrivalRatePerSecond),
     acceptedPerSecond: accepted,
     completedPerSecond: completed,
-    backlogGrowthPerSecond: saturated ? accepted - completed : 0,
+    backlogGrowthPerSecond: saturated ? Math.max(0, accepted - completed) : 0,
     meanWaitMs,
     meanQueueLength: meanWaitMs === null ? null : (accepted * meanWaitMs) / 1000,
     waitDistribution: distributions?.waiting ?? null,
