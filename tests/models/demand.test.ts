@@ -54,7 +54,10 @@ test("applies a drawn rate limiter with its default rate", () => {
 
 test.each([
   ["in series", "users 8k/s -> api x2 -> stock x1"],
-  ["in parallel", "users 8k/s -> api x20\napi -> pricing x2: in parallel\napi -> stock x1: in parallel"],
+  [
+    "in parallel",
+    "users -> api x20 -> pricing x2, stock x1\njourney Buy: 8k/s {\nusers -> api -> pricing, stock: in parallel\n}",
+  ],
 ])("two overloads %s complete requests at the lower capacity", (name, text) => {
   const { journeys, node } = analyze(text);
   expect(node("stock").backlogGrowthPerSecond).toBeCloseTo(name === "in series" ? 2000 : 6000);

@@ -39,7 +39,8 @@ describe("load limit", () => {
   it("is the onset of a retry storm if that comes first", () => {
     const answers = reportOf(service(85, {}, { timeoutMs: 50, retries: 2 }));
     const { loadLimit, maxLoad, retryStableUpToLoad, verdict } = answers.report;
-    expect(maxLoad).toBeCloseTo(100 / 85, 9);
+    // Even without queueing, a fraction e^−5 of the attempts time out and are retried.
+    expect(maxLoad).toBeCloseTo(((100 / 85) * (1 - Math.exp(-5))) / (1 - Math.exp(-15)), 9);
     expect(verdict.passed).toBe(false);
     expect(loadLimit?.load).toBeLessThan(retryStableUpToLoad ?? 0);
     expect(reportAt(answers.analysis, 1.01 * (loadLimit?.load ?? 0)).verdict.collapse?.node).toBe("api");

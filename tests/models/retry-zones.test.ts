@@ -43,7 +43,8 @@ describe("retries", () => {
     expect(node("s").retryZone).toBeNull();
     expect(report.retrySafeUpToLoad).toBeCloseTo(2.5, 6);
     expect(report.retryStableUpToLoad).toBe(node("a").retryStableUpToLoad);
-    expect(report.maxLoad).toBeCloseTo(10, 9);
+    // Even without queueing, a fraction e^−10 of the attempts time out and are retried.
+    expect(report.maxLoad).toBeCloseTo(10 * (1 - Math.exp(-10)), 9);
     const rules = report.risks.map(({ rule }) => rule);
     expect(rules.includes("structure.retry-storm")).toBe(retryZone === "vulnerable");
     expect(rules.includes("retries.unstable")).toBe(load === 7.1);

@@ -2,6 +2,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { withNormalTraffic } from "#src/core/engine/solve/demand/uncongested-flows.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { computeSaturationLoads, findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
@@ -113,12 +114,13 @@ export function prepareAnalysis(
   const prepared = prepareModel(model);
   if (!prepared.ok) return fail([unboundedLoopError(resolved, prepared.problem.nodeIds)]);
   // These results are computed lazily, so that a large design shows its utilization metrics first.
+  const normal = (): PreparedModel => withNormalTraffic(prepared.value);
   const allSaturationLoads = once(() =>
-    stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => computeSaturationLoads(prepared.value)),
+    stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => computeSaturationLoads(normal())),
   );
   // If finding every saturation load takes too much computation, check only the resources that don't block on
   // downstream calls.
-  const saturationLoads = once(() => allSaturationLoads() ?? computeSaturationLoads({ ...prepared.value, steps: [] }));
+  const saturationLoads = once(() => allSaturationLoads() ?? computeSaturationLoads({ ...normal(), steps: [] }));
   const loadIndependent = computeLoadIndependent(compiled.value, prepared.value, saturationLoads);
   const unmodeled = once(() => findUnmodeledSettings(compiled.value));
   const breaksFirst = once(() => saturationOrderOf(compiled.value, saturationLoads()));
@@ -155,8 +157,8 @@ export function prepareAnalysis(
       return breaksFirst();
     },
     maxLoad: once(() => {
-      const load = stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => findMaxLoad(prepared.value));
-      return load === undefined ? findMaxLoad({ ...prepared.value, steps: [] }) : load;
+      const load = stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => findMaxLoad(normal()));
+      return load === undefined ? findMaxLoad({ ...normal(), steps: [] }) : load;
     }),
     maxLoadWithinTargets: () => search.finish().latency?.load ?? saturationLoads()[0]?.load ?? null,
     loadLimit: once(() => {

@@ -166,8 +166,10 @@ export function refineEdge(edge: EdgeReport, sample: EdgeSample): Partial<EdgeRe
     link,
     ...(hasNewRate && {
       callsPerSecond: simulated.callsPerSecond,
-      bytesPerSecond: edge.bytesPerSecond * rateFactor,
-      ...(sample.hasFixedUsers && { demandPerSecond: edge.demandPerSecond * rateFactor }),
+      ...(sample.hasFixedUsers && {
+        demandPerSecond: edge.demandPerSecond * rateFactor,
+        bytesPerSecond: edge.bytesPerSecond * rateFactor,
+      }),
       exactness,
     }),
   };

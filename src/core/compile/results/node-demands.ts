@@ -34,15 +34,15 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
       limit?.capacityPerSecond ?? Number.POSITIVE_INFINITY,
       pooled > 0 ? servers.demandPerSecond / pooled : Number.POSITIVE_INFINITY,
     );
-    const asked = Math.max(servers.demandPerSecond, limit?.demandPerSecond ?? 0);
-    const demandPerSecond = asked + earlyRejections(compiled, demand, node, visitsPerSecond);
+    const requested = Math.max(servers.demandPerSecond, limit?.demandPerSecond ?? 0);
+    const demandPerSecond = requested + earlyRejections(compiled, demand, node, visitsPerSecond);
     // The margin absorbs rounding if a preset has the same quota and capacity.
     const isLimitBinding = limit !== undefined && limit.capacityPerSecond <= capacity * (1 + rounding);
     return {
       demandPerSecond,
       // Early rejections use no capacity.
-      capacityPerSecond: finiteOrNull(asked > 0 ? capacity * (demandPerSecond / asked) : capacity),
-      demandUtilization: resourceDemand(asked, capacity).utilization,
+      capacityPerSecond: finiteOrNull(requested > 0 ? capacity * (demandPerSecond / requested) : capacity),
+      demandUtilization: resourceDemand(requested, capacity).utilization,
       ...(isLimitBinding && { limitBasis: limitBasisOf(node) }),
       ...(isShardReplica(node) && { readDemandPerSecond: operations().reads[node.index] ?? 0 }),
     };

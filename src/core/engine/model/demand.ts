@@ -8,7 +8,7 @@ export interface RequestRates {
   readonly journeys: readonly Pick<JourneyResult, "offeredPerSecond">[];
 }
 
-/** What each resource would get if nothing ran short. Utilization, counts, and cost read only this. */
+/** The traffic that each resource would get if nothing ran short. Utilization, counts, and cost read only this. */
 export interface Demand extends RequestRates {
   readonly calls: readonly CallDemand[];
   readonly stations: readonly StationDemand[];

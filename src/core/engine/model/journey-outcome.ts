@@ -1,7 +1,7 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
-/** What happens to a journey's requests, in every solver. The three rates add up to its traffic. */
+/** The result of a journey's requests, in every solver. The three rates add up to its traffic. */
 export interface JourneyOutcome {
   /** Requests that succeed normally. */
   readonly okPerSecond: number;

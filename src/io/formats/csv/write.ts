@@ -7,6 +7,7 @@ import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts
 import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { ExportInput, TableName } from "../formats.ts";
 import { type Cell, formatCsv } from "./cells.ts";
 
@@ -53,7 +54,9 @@ const tables: Readonly<Record<TableName, (design: Design, report: SolverReport) 
       ["id", "from", "to", "mode", "condition", "callsPerSecond", "bytesPerSecond", "networkMs", "monthlyCost"],
       edges.map((edge) => {
         const { source = "", target = "" } = design.edges.get(edge.id) ?? {};
-        return { ...edge, from: nodeName(design, source), to: nodeName(design, target) };
+        // The report counts the bytes of the demand, and this column those of the calls that are made.
+        const bytesPerSecond = edge.bytesPerSecond * ratioOrZero(edge.callsPerSecond, edge.demandPerSecond);
+        return { ...edge, bytesPerSecond, from: nodeName(design, source), to: nodeName(design, target) };
       }),
     ),
   journeys: (design, { journeys }) =>

@@ -44,7 +44,10 @@ export function collapseTimes(
     if (system === null) return () => null;
     if (system.traffic.length === 0) return () => Number.POSITIVE_INFINITY;
     const timeAt = timeToCollapseMs(system);
-    return (load) => timeAt(load / saturation.load);
+    // The saturation load includes normal retries, which the storm model adds by itself.
+    const arrivalsIn = ({ unthrottled }: PreparedModel): number => unthrottled.arrivals[saturation.station ?? -1] ?? 0;
+    const firstAttemptFraction = arrivalsIn(prepared) / arrivalsIn(withNormalTraffic(prepared));
+    return (load) => timeAt((firstAttemptFraction * load) / saturation.load);
   };
   return (node, load) => {
     const timeAt = getOrCreate(byNode, node, () => prepareNode(node));
