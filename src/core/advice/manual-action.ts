@@ -15,7 +15,7 @@ import {
 import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { listedRisks } from "#src/core/risks/listed-risks.ts";
+import { listedRisks, problemOf } from "#src/core/risks/listed-risks.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
 import { maxBy } from "#src/core/util/collections.ts";
@@ -86,7 +86,7 @@ export function manualActions({ design, catalog }: SolvedState, report: Analysis
     capacity === null
       ? worstOfEachType.flatMap((slo) => sloAdvice({ design, catalog }, report, slo) ?? [])
       : [capacity];
-  return advice.map((each) => withRiskKeys(report, each));
+  return advice.map((each) => withRiskKeys(report, each, each === capacity));
 }
 
 /** Returns an action if the first limit is a rate limit that's above the utilization target. No edit can raise it. */
@@ -94,12 +94,13 @@ export function rateLimitAction(design: Design, report: AnalysisReport): ManualA
   const node = itemById(report.nodes, report.breaksFirst[0] ?? "");
   const advice =
     node === undefined || node.demandUtilization <= utilizationTarget ? null : rateLimitAdvice(design, node);
-  return advice === null ? null : withRiskKeys(report, advice);
+  return advice === null ? null : withRiskKeys(report, advice, true);
 }
 
-function withRiskKeys(report: AnalysisReport, { title, benefit, node }: Advice): ManualAction {
+function withRiskKeys(report: AnalysisReport, { title, benefit, node }: Advice, isCapacity: boolean): ManualAction {
   const risks = openRisks(report.risks).filter(({ nodes, waitsForReview }) => !waitsForReview && nodes[0] === node);
-  return { title, benefit, riskKeys: risks.map(findingKey) };
+  const addressed = risks.filter((risk) => !isCapacity || problemOf(risk) === `capacity ${node}`);
+  return { title, benefit, riskKeys: addressed.map(findingKey) };
 }
 
 /** Returns null unless the component reaches its rate limit before its capacity. */
