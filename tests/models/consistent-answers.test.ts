@@ -70,7 +70,7 @@ describe("an outage", () => {
     expect(levels.lastIndexOf("brief")).toBeLessThan(levels.indexOf("fine"));
   });
 
-  it("doesn't call a consumer unscalable if scaling it only changes little", () => {
+  it("fixes a consumer whose overload another consumer hides", () => {
     const state = solveText(`design (3 zones)
       staff writes 5/s -> forms api x3 ~> forms queue (sqs)
       forms queue -> parser (worker) x2 4 rps each ~> filing queue (sqs)
@@ -80,7 +80,8 @@ describe("an outage", () => {
       cameras writes 20/s -> ocr (service) x4 10 rps each`);
     const effects = [{ type: "down", target: "zone:1", forMs: 3_600_000 }] as const;
     const answer = runToEnd(answerQuestion(state, { type: "failure", effects }));
-    expect(answer.ok && answer.value.notes[0]).toMatch(/^Next limit.*Filer reaches \d+% utilization\.$/);
+    expect(answer.ok && answer.value.fixes[0]?.edit.nodeSettings).toHaveProperty("filer");
+    expect(answer.ok && answer.value.notes[0]).toMatch(/^Closest to its limit.*OCR reaches 67% utilization\.$/);
   });
 });
 

@@ -1,4 +1,4 @@
-// Law 6 of "The result" in docs/architecture.md: applying a fix gives the result and the price that it promised.
+// Property 6 of "The result" in docs/architecture.md: applying a fix gives the result and the price that it promised.
 
 import { expect, test } from "vitest";
 import { answerWithEdits } from "#src/api/answer-with-edits.ts";
@@ -51,7 +51,7 @@ const cases = [
   ...bySize({ small: reviewedDesigns.slice(0, 1), full: [...reviewedDesigns, ...realisticDesigns] }),
 ];
 
-test.each(cases)("each lead fix of $id gives its stated result and price", ({ open }) => {
+test.each(cases)("each lead fix of $id gives its printed result and price", ({ open }) => {
   const design = open();
   const saturation = variantOf(design, 1).analysis.maxLoad() ?? 1;
   const violations = [1, 2, 20].flatMap((multiple) =>

@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { unwrap } from "./forum.ts";
@@ -51,6 +52,12 @@ test("a later split adds no consumers for today's peak", () => {
   const { steps } = planOf("users writes 1k/s -> api ~> log (kafka, 6 partitions) -> loader x6 300/s each", 5);
   const sizes = steps[0]?.sizes.find(({ node, type }) => node === "loader" && type === "instances");
   expect(sizes).toMatchObject({ before: 6, from: 6 });
+});
+
+test("a cluster that's short today gets its final size gradually", () => {
+  const plan = planOf("users reads 1k/s -> api x9 -> elasticsearch x3", 4);
+  const changes = plan.steps.flatMap((step) => describeStep(step, plan).changes).join("\n");
+  expect(changes).toMatch(/Now: Scale Elasticsearch \(3 to 4\sinstances\).*\nGradually, by 4×: Run 15\s/);
 });
 
 test("a stream is split once, for its largest consumer", () => {

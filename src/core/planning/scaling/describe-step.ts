@@ -4,7 +4,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
-import { type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
+import { isGradual, type RemedyType, remedyActions } from "#src/core/remedies/remedy.ts";
 import type { Resource } from "#src/core/remedies/usages.ts";
 import { componentState } from "#src/core/results/component-state.ts";
 import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
@@ -150,11 +150,20 @@ function mergeByName(
   );
 }
 
-function formatChanges({ design, change, sizes, fromLoad, checks = [] }: ScalingStep): readonly string[] {
+function formatChanges({ design, change, sizes, fromLoad, toLoad, checks = [] }: ScalingStep): readonly string[] {
+  // A move's title has the size for the end of the step, which today's peak doesn't need.
+  const followsLoad = (move: PlannedMove): boolean => isGradual(move) && toLoad > fromLoad;
+  const dueOf = (move: PlannedMove): string => {
+    if (move.neededAtLoad > 1) return `By ${formatMultiple(move.neededAtLoad)}`;
+    return followsLoad(move) ? `Gradually, by ${formatMultiple(toLoad)}` : "Now";
+  };
   const overdue = sizes
     .filter(
       ({ node, before, from }) =>
-        fromLoad === 1 && before > 0 && from > before && !change.moves.some((move) => move.node === node),
+        fromLoad === 1 &&
+        before > 0 &&
+        from > before &&
+        !change.moves.some((move) => move.node === node && !followsLoad(move)),
     )
     .map(
       ({ node, type, before, from, nouns }) =>
@@ -163,9 +172,7 @@ function formatChanges({ design, change, sizes, fromLoad, checks = [] }: Scaling
   return [
     ...checks.map((check) => `Now: ${check}`),
     ...(overdue.length === 0 ? [] : [`Now: Scale ${joinWithAnd(overdue)} for today's peak`]),
-    ...change.moves.map(
-      ({ neededAtLoad, title }) => `${neededAtLoad > 1 ? `By ${formatMultiple(neededAtLoad)}` : "Now"}: ${title}`,
-    ),
+    ...change.moves.map((move) => `${dueOf(move)}: ${move.title}`),
   ];
 }
 
