@@ -8,7 +8,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
-import type { SolverJourney, SolverReport } from "#src/core/results/solver-report.ts";
+import { type SolverJourney, type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { findingsByTier } from "#tests/support/findings-by-tier.ts";
 
@@ -94,7 +94,7 @@ function findFalsePasses({ design, report }: SolvedState, tally: Tally): readonl
   const canStopWaiting = [...design.edges.values()].some(
     ({ settings }) => settings?.["timeoutMs"] ?? settings?.["quorum"],
   );
-  return report.journeys.flatMap((journey) => {
+  return withSolverFields(report).journeys.flatMap((journey) => {
     const { id, offeredPerSecond, completedPerSecond, targets, breakdown } = journey;
     if (!(offeredPerSecond > 0)) return [];
     const allowed = Math.min(
@@ -126,7 +126,7 @@ function findHarmfulFixes(state: SolvedState, tally: Tally): readonly string[] {
     const edited = applyEdit(design, { edit: fix.edit, kinds: kindDirectory });
     const after = edited.ok ? reportOn(edited.value, report.load) : null;
     if (after === null) return [`the fix for ${rule} produces an invalid design`];
-    return report.journeys.flatMap((before, index) => {
+    return withSolverFields(report).journeys.flatMap((before, index) => {
       const updated = after.journeys[index];
       return updated !== undefined && isWorse(before, updated) ? [`the fix for ${rule} makes ${before.id} worse`] : [];
     });
@@ -179,7 +179,7 @@ export function helpsToScale({ design, report }: SolvedState, id: string): boole
   };
   const after = reportOn({ ...design, nodes: new Map(design.nodes).set(id, { ...node, settings }) }, report.load);
   if (after === null) return null;
-  const saturationLoad = ({ breakingLoads }: SolverReport, nodeId = id) =>
+  const saturationLoad = ({ breakingLoads }: SolvedState["report"], nodeId = id) =>
     breakingLoads.find((one) => one.node === nodeId)?.load ?? Number.POSITIVE_INFINITY;
   const gains = (before: number | null, later: number | null) =>
     (later ?? Number.POSITIVE_INFINITY) > 1.01 * (before ?? 0);

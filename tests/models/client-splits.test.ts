@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { loadCurve } from "#src/core/compile/analyze.ts";
 import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -20,7 +21,7 @@ test.each([
   const design = sketchFrom(`users reads 100/s -> shop x2: 30%\nusers -> blog x2: ${percent}%`);
   const effects = ["shop", "blog"].map((target) => ({ type: "down", target }) as const);
   const outage = variantOrProblems({ design, catalog }, { effects }, 1);
-  expect(outage.ok && outage.value.report().journeys[0]?.errorRate).toBeCloseTo(1 - success, 9);
+  expect(outage.ok && withSolverFields(outage.value.report()).journeys[0]?.errorRate).toBeCloseTo(1 - success, 9);
 });
 
 test("the latency curve doesn't recover once one path times out", () => {

@@ -7,7 +7,12 @@ import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import type { SolverJourney, SolverNode, SolverReport } from "#src/core/results/solver-report.ts";
+import {
+  type SolverJourney,
+  type SolverNode,
+  type SolverReport,
+  withSolverFields,
+} from "#src/core/results/solver-report.ts";
 import { once } from "#src/core/util/once.ts";
 
 export type NodeText = readonly [id: string, kind: string, settings?: object, parent?: string, reason?: string];
@@ -97,7 +102,7 @@ export interface TestReport {
 function testReportOf(analysis: PreparedAnalysis, load = 1): TestReport {
   const metrics = reportAt(analysis, load);
   // Risks solve variants of the design, and don't change the rows that the lookups return.
-  const fullReport = once(() => withCheckedRisks(analysis, catalog, metrics));
+  const fullReport = once(() => withSolverFields(withCheckedRisks(analysis, catalog, metrics)));
   return {
     get report() {
       return fullReport();

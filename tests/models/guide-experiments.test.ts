@@ -145,12 +145,12 @@ test.each(templates.filter(({ id }) => ["image-upload", "queue-backlog"].include
         experiment.after.utilization,
         9,
       );
-      for (const { id, arrivalsPerSecond } of before.values()) {
+      for (const { id, demandPerSecond } of before.values()) {
         // Allow 1% less traffic, because the retry rate varies with latency.
         if (id !== experiment.node)
           expect
-            .soft(after.get(id)?.arrivalsPerSecond, `${experiment.optimization} ${id}`)
-            .toBeGreaterThanOrEqual(0.99 * arrivalsPerSecond);
+            .soft(after.get(id)?.demandPerSecond, `${experiment.optimization} ${id}`)
+            .toBeGreaterThanOrEqual(0.99 * demandPerSecond);
       }
     }
   },

@@ -6,6 +6,7 @@ import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, type DesignText, designOf, named, present, reportAfter, reportOf } from "./design-reports.ts";
@@ -78,7 +79,7 @@ it("uses a configured capacity instead of the default quota", () => {
 });
 
 it("throttles DynamoDB writes without affecting reads", () => {
-  const { nodes, journeys } = analyze("users reads 30k/s writes 50k/s -> dynamodb");
+  const { nodes, journeys } = withSolverFields(analyze("users reads 30k/s writes 50k/s -> dynamodb"));
   expect(nodes[1]?.resources?.map(({ used }) => Math.round(used))).toEqual([30_000, 50_000]);
   expect(journeys.map(({ completedPerSecond }) => Math.round(completedPerSecond ?? 0))).toEqual([30_000, 40_000]);
 });

@@ -4,6 +4,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatMetric, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { allFeaturesDesign, retriedDesign, tieredDesign } from "./all-features-design.ts";
 import { reportOf } from "./design-reports.ts";
 import { listReportMetrics } from "./list-report-metrics.ts";
@@ -133,7 +134,7 @@ const nonNumericFields = /\.(meets\w+|region|hottest|edge|journey|waitsFor|cheap
 function metricPathsOf(report: AnalysisReport): ReadonlyMap<string, MetricUnit> {
   const { copy, pathOf } = withUniqueNumbers(report);
   return new Map(
-    listReportMetrics(copy).flatMap(({ metric, row }) => {
+    listReportMetrics(withSolverFields(copy)).flatMap(({ metric, row }) => {
       const number = metric.read(row);
       const path = number === null ? undefined : pathOf.get(number);
       return path === undefined ? [] : [[path, metric.unit] as const];

@@ -1,4 +1,4 @@
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { SolverReport } from "#src/core/results/solver-report.ts";
 
 /**
  * Paths of the numeric fields, such as "nodes[].waitMs.p99". Excludes `exactness`, which is part of an explanation, and
@@ -17,7 +17,7 @@ type NumbersIn<Value, Path extends string> = Value extends number
       : never;
 
 /** Path of any numeric report field. Excludes risks, whose evidence has its own names. */
-export type MetricPath = NumbersIn<Omit<AnalysisReport, "risks">, "">;
+export type MetricPath = NumbersIn<Omit<SolverReport, "risks">, "">;
 
 interface Leaf {
   readonly path: string;

@@ -46,7 +46,7 @@ function run<Args>(design: Design, command: Command<Args>, args: NoInfer<Args>):
 
 const reportOf = (design: Design) => evaluateVariant({ design, catalog, whatIfEffects: [] }, {}, 1)?.report();
 const ratesOf = (design: Design) =>
-  Object.fromEntries(reportOf(design)?.nodes.map((node) => [node.id, Math.round(node.arrivalsPerSecond)]) ?? []);
+  Object.fromEntries(reportOf(design)?.nodes.map((node) => [node.id, Math.round(node.demandPerSecond)]) ?? []);
 const edgeTo = (design: Design, id: string) => [...design.edges.values()].find(({ target }) => target === id)?.id ?? "";
 const send = (design: Design, journeyId: string, handlerId: string | null) =>
   run(design, setHandledBy, { journeyId, handlerId });

@@ -9,6 +9,7 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { resolveSwap, swapChoices } from "#src/core/planning/swap/swap-choices.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -129,9 +130,7 @@ test.each([
   const { fixes, outcome } = answer(design, to);
   const worstOf = (change: Change): number =>
     Math.min(
-      ...solve(swap(design, to), change)
-        .report()
-        .journeys.map((journey) => journey.answeredRatio),
+      ...withSolverFields(solve(swap(design, to), change).report()).journeys.map((journey) => journey.answeredRatio),
     );
   expect(outcome).not.toBe("good");
   expect(worstOf({})).toBeLessThan(0.999);

@@ -13,13 +13,14 @@ import { descending, indexById, runToEnd, sumBy } from "#src/core/util/collectio
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { bySize, sampleOf } from "../support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
+
+type SolvedState = ReturnType<typeof solve>;
 
 const sketches = ["ticketing", "b2b-saas", "ci-platform", "food-delivery", "news-site", "rag-assistant"];
 const templateIds = [

@@ -6,7 +6,7 @@ import type { Command, Design, JsonValue } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import type { SolverReport } from "#src/core/results/solver-report.ts";
+import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -21,7 +21,7 @@ import { nodeSettingsForm } from "./settings-form.ts";
 function reportOf(design: Design): SolverReport {
   const variant = evaluateVariant({ design, catalog });
   if (variant === null) throw new Error("The design is invalid.");
-  return variant.report();
+  return withSolverFields(variant.report());
 }
 
 /** Opens a component's inspector on a design that its edits update. */

@@ -44,7 +44,7 @@ test("a headline comes first, except for a load change while details are open", 
   await changeLoad(1.2, { showsDetails: true });
   expect(types()).toEqual(["headline", "details", "curve", "headline", "details", "curve", "details"]);
   expect(stages[0]).toMatchObject({ headline: { loadLimit: { cause: "latency" } } });
-  expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.6, 6);
+  expect(reports().at(-1)?.nodes[1]?.demandUtilization).toBeCloseTo(0.6, 6);
 });
 
 test("auto-sized counts and the curve follow a load change, and max throughput stays", async () => {

@@ -126,7 +126,7 @@ export async function renderEditor(design: Design, { analyses = [], children }: 
     runAction,
     select: (name: string) => act(() => session.select([node(name).id], [])),
     selectEdge: (from: string, to: string) => act(() => session.select([], [edgeId(from, to)])),
-    utilization: (name: string) => findById(report()?.nodes ?? [], node(name).id)?.offeredUtilization,
+    utilization: (name: string) => findById(report()?.nodes ?? [], node(name).id)?.demandUtilization,
     callRate: (from: string, to: string) => findById(report()?.edges ?? [], edgeId(from, to))?.callsPerSecond,
   };
 }
