@@ -19,7 +19,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
-import { groupBy, runToEnd } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
@@ -206,6 +206,13 @@ export function solutionAt(analysis: PreparedAnalysis, load: number): BoundedSol
   return solution;
 }
 
+/** Like `solutionAt`, but never evicts a cached result. */
+export function trialSolutionAt(analysis: PreparedAnalysis, load: number): BoundedSolution {
+  const solve = (): BoundedSolution => solveWithinBudget(analysis.prepared, load);
+  const last = getOrCreate(lastSolved, analysis, solve);
+  return last.solution.load === load ? last : solve();
+}
+
 /** Returns the utilization of each node. This is much faster than the full report. */
 export function loadsAt(analysis: PreparedAnalysis, load: number): LoadsReport {
   return loadReports(solvedDesign(analysis, solutionAt(analysis, load).solution));
@@ -274,7 +281,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   const stability = isPending ? null : analysis.retryStability();
   const { compiled, loadIndependent, unmodeled, breaksFirst } = analysis;
   const { prepared } = analysis;
-  const bounded = options.isTrial === true ? solveWithinBudget(prepared, load) : solutionAt(analysis, load);
+  const bounded = options.isTrial === true ? trialSolutionAt(analysis, load) : solutionAt(analysis, load);
   yield;
   const { solution, detail } = withJourneyMeans(prepared, bounded);
   const budget = new ReportBudget(prepared, detail);

@@ -8,6 +8,7 @@ import {
   recommendSkewedInstances,
 } from "#src/core/engine/sizing/sizing-policy.ts";
 import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
+import { collectDependencies } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "./compile-design.ts";
@@ -110,12 +111,10 @@ function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: rea
  * Returns the solver steps, callees first, that compute how long a request occupies these resources. Empty if none
  * blocks on downstream calls.
  */
-function stepsNeededBy({ steps }: PreparedModel, stations: ReadonlySet<number>): readonly SolveStep[] {
-  const isNeeded = steps.map(({ blockingStations }) => blockingStations.some((station) => stations.has(station)));
-  for (let index = steps.length - 1; index >= 0; index--) {
-    if (isNeeded[index] === true) for (const callee of steps[index]?.dependencies ?? []) isNeeded[callee] = true;
-  }
-  return steps.filter((_, index) => isNeeded[index]);
+function stepsNeededBy(prepared: PreparedModel, stations: ReadonlySet<number>): readonly SolveStep[] {
+  const isRoot = ({ blockingStations }: SolveStep): boolean => blockingStations.some((each) => stations.has(each));
+  const roots = prepared.steps.flatMap((step, index) => (isRoot(step) ? index : []));
+  return collectDependencies(prepared, roots).steps;
 }
 
 /**

@@ -23,13 +23,14 @@ interface JourneyOptions {
   /** The journey as the user sees it, which a simulation may have refined. */
   readonly shown: JourneyReport;
   readonly withBand: boolean;
+  readonly isForText: boolean;
 }
 
 export function journeyRanges(
   model: EstimatorModel,
   samples: Samples,
   journey: JourneyReport,
-  { shown, withBand }: JourneyOptions,
+  { shown, withBand, isForText }: JourneyOptions,
 ): JourneyRanges {
   const { state } = model;
   const latency = latencyMeasure(state, journey);
@@ -49,12 +50,13 @@ export function journeyRanges(
     const complement = (failing: number): number => clamp(1 - failing + central - successOf(journey, metric), 0, 1);
     return including(range && [complement(range[1]), complement(range[0])], central);
   };
+  const isUnused = isForText && journey.meetsAvailabilityTarget === null;
   return {
     id: journey.id,
     p99Ms: around(p99.range, latency, latencyOf(shown, 99)),
     overloadChance: p99.unbounded,
     availability: successRange("availability", [[], []]),
-    answeredRatio: isOverloaded ? null : successRange("answeredRatio", p99.solved),
+    answeredRatio: isOverloaded || isUnused ? null : successRange("answeredRatio", p99.solved),
     targets,
     ...(withBand && { band: p99.range === null ? [] : bandOf(model, samples, journey, p99) }),
   };

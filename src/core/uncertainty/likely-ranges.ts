@@ -27,7 +27,7 @@ interface LikelyOptions {
   readonly journeys?: readonly string[];
   /** Adds a load curve's band for `journeys` and the worst ones. */
   readonly withBands?: boolean;
-  /** Leaves out the range that text doesn't show: `maxPerSecond` if auto-sizing affects it. */
+  /** Leaves out what text doesn't show: `answeredRatio` without an SLO, and `maxPerSecond` with auto-sizing. */
   readonly isForText?: boolean;
 }
 
@@ -73,6 +73,7 @@ function computeRanges(
     journeyRanges(model, samples, journey, {
       shown: itemById(shown.journeys, journey.id) ?? journey,
       withBand: withBands && [...worst, ...requested].includes(journey.id),
+      isForText,
     }),
   );
 
@@ -90,11 +91,11 @@ function computeRanges(
     },
     p99Ms && slowest && { metric: "p99Ms", model, measure: latencyMeasure(state, slowest), weight: 0.25 },
     monthlyCost && { metric: "monthlyCost", model, measure: cost, weight: 0.5 },
-    answeredRatio &&
+    availability &&
       leastAvailable && {
         metric: "availability",
         model,
-        measure: failureMeasure(leastAvailable, "answeredRatio"),
+        measure: failureMeasure(leastAvailable, "availability"),
         weight: 0.01,
       },
   ];

@@ -2,6 +2,7 @@ import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -66,10 +67,20 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
     },
     solve(variant) {
       const { distribution } = resultOf(variant, journey.id);
-      const isOverloaded = () => variant.loads().some((node) => healthy.has(node.id) && hasFullQueue(node));
-      return distribution && !isOverloaded() ? quantile(distribution, percentile / 100) : Number.POSITIVE_INFINITY;
+      const isBounded = distribution !== null && !fillsQueue(variant, healthy);
+      return isBounded ? quantile(distribution, percentile / 100) : Number.POSITIVE_INFINITY;
     },
   };
+}
+
+function fillsQueue(variant: Variant, ids: ReadonlySet<string>): boolean {
+  const { stations, nodeIds } = variant.compiled.model;
+  const isListed = (station: number): boolean => ids.has(nodeIds[stations[station]?.node ?? -1] ?? "");
+  // Most samples are far from a limit, and states would cost each of them another solve.
+  const mayFill = variant
+    .solution()
+    .stations.some((each, index) => saturates(each.offeredUtilization) && isListed(index));
+  return mayFill && variant.loads().some((node) => ids.has(node.id) && hasFullQueue(node));
 }
 
 export function availabilityOf({ analysis, compiled }: Variant, id: string): number {

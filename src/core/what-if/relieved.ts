@@ -1,4 +1,4 @@
-import { type PreparedAnalysis, prepareAnalysis, solutionAt, solvedDesign } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, solvedDesign, trialSolutionAt } from "#src/core/compile/analyze.ts";
 import { limitKey, stationKey } from "#src/core/compile/link/added-capacity.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
@@ -6,7 +6,6 @@ import { limitDemandOf } from "#src/core/compile/results/rate-limit-report.ts";
 import type { SolvedDesign } from "#src/core/compile/results/solved-design.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { exceedsTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 
 /** Demand shows most overloads at once. A retry storm or a second limit of one component takes another round. */
@@ -25,7 +24,7 @@ export function relievedAnalysis(analysis: PreparedAnalysis, catalog: Catalog, l
   if (last?.load === load) return last.relieved;
   let relieved = analysis;
   for (let round = 0; round < maxRounds; round++) {
-    const { solution } = round === 0 ? solutionAt(analysis, load) : solveWithinBudget(relieved.prepared, load);
+    const { solution } = trialSolutionAt(relieved, load);
     const factors = neededFactors(relieved, solution);
     if (factors.size === 0) break;
     const { state } = relieved.compiled;

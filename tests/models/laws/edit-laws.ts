@@ -31,7 +31,7 @@ export function* redundancyNeverHurts(subject: Subject): Generator<string> {
   for (const { label, design } of additions(subject)) {
     const after = variantOf(design, 1).analysis;
     if (exceeds(before.maxLoad() ?? 0, after.maxLoad() ?? Number.POSITIVE_INFINITY))
-      yield `${label}: max load ${before.maxLoad()} to ${after.maxLoad()}`;
+      yield `${label}: max load ${before.maxLoad()?.toPrecision(4)} to ${after.maxLoad()?.toPrecision(4)}`;
     for (const [index, was] of before.loadIndependent.journeyAvailability.entries()) {
       const now = after.loadIndependent.journeyAvailability[index] ?? 0;
       if (exceeds(was, now)) yield `${label}: availability ${was} to ${now}`;

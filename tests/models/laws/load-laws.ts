@@ -1,8 +1,13 @@
+import { catalog } from "#library/catalog.ts";
+import { reportAt } from "#src/core/compile/analyze.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { isOverload as isOverloadRisk } from "#src/core/risks/open-risks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import { differs, exceeds, type Subject, variantOf } from "./subject.ts";
 
 export function* partsAddUp({ points }: Subject): Generator<string> {
@@ -68,19 +73,35 @@ const severities = ["low", "medium", "high", "critical"];
 const keyOf = ({ rule, at }: Risk): string => `${rule} ${at.join(" ")}`;
 const subjectsOf = ({ at, nodes }: Risk): readonly string[] => [...at, ...nodes].map(ownerId);
 
-const rankOf = (risk: Risk | undefined): number => severities.indexOf(risk?.severity ?? "");
+/** An overload happens today, so it's worse than a risk of the same severity that needs a trigger. */
+const rankOf = (risk: Risk | undefined): number =>
+  risk === undefined ? -1 : 2 * severities.indexOf(risk.severity) + Number(isOverloadRisk(risk));
 const findSame = (risks: readonly Risk[], risk: Risk) => risks.find((other) => keyOf(other) === keyOf(risk));
 
 function replaces(risk: Risk, earlier: Risk): boolean {
   return rankOf(risk) >= rankOf(earlier) && subjectsOf(risk).some((id) => subjectsOf(earlier).includes(id));
 }
 
+/** More load does put idle capacity and unneeded components to use. */
+const isWaste = ({ budget, rule }: Risk): boolean => budget === "money" || rule === "structure.unneeded-component";
+
+/** An overload's risk stands for a missed SLO, but only if fixing the overload meets that SLO. */
+function isMissedByOverload(
+  { rule, at: [id = ""] }: Risk,
+  { analysis, load, report, risks }: Subject["half"],
+): boolean {
+  const isMissed = (slo: SloResult): boolean =>
+    !slo.met && slo.type !== "budget" && slo.journey === id && rule === `target.${slo.type}-missed`;
+  if (!report().verdict.slos.some(isMissed) || !risks().some(isOverloadRisk)) return false;
+  const relieved = reportAt(relievedAnalysis(analysis, catalog, load), load, { mayBePending: true, pathsOf: [] });
+  return !relieved.verdict.slos.some(isMissed);
+}
+
 export function* risksRemain({ steps }: Subject): Generator<string> {
   for (const { low, high } of steps) {
     const newOrWorse = high.risks().filter((risk) => rankOf(risk) > rankOf(findSame(low.risks(), risk)));
     for (const earlier of low.risks()) {
-      // More load does put idle capacity to use.
-      if (earlier.budget === "money" || findSame(high.risks(), earlier)) continue;
+      if (isWaste(earlier) || findSame(high.risks(), earlier) || isMissedByOverload(earlier, high)) continue;
       if (!newOrWorse.some((risk) => replaces(risk, earlier))) yield `${high.label}: ${keyOf(earlier)} is gone`;
     }
   }
@@ -91,7 +112,9 @@ export function* factsAgree({ points }: Subject): Generator<string> {
     const { nodes, journeys, verdict } = report();
     for (const [index, node] of nodes.entries()) {
       const { id, state, demandPerSecond, demandUtilization, capacityPerSecond, blockedBy } = node;
-      const quotient = demandPerSecond / (capacityPerSecond ?? Number.POSITIVE_INFINITY);
+      // Requests over a per-user quota use no capacity.
+      const refused = sumBy(node.quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
+      const quotient = (demandPerSecond - refused) / (capacityPerSecond ?? Number.POSITIVE_INFINITY);
       if (differs(quotient, demandUtilization)) yield `${label} ${id}: utilization ${demandUtilization}, ${quotient}`;
       if (state !== loads()[index]?.state) yield `${label} ${id}: ${state}, ${loads()[index]?.state}`;
       const cause = nodes.find((other) => other.id === blockedBy)?.state;

@@ -18,7 +18,7 @@ export type DemandMetrics = Pick<
   "demandPerSecond" | "capacityPerSecond" | "demandUtilization" | "limitBasis" | "readDemandPerSecond"
 >;
 
-/** Returns each node's rate, capacity, and utilization, by node index. The first divided by the second is the third. */
+/** Returns each node's rate, capacity, and utilization, by node index. */
 export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly DemandMetrics[] {
   const visits = visitsPerNode(compiled, demand);
   const operations = once(() => operationRates(compiled, demand));
@@ -40,8 +40,8 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
     const isLimitBinding = limit !== undefined && limit.capacityPerSecond <= capacity * (1 + rounding);
     return {
       demandPerSecond,
+      capacityPerSecond: finiteOrNull(capacity),
       // Early rejections use no capacity.
-      capacityPerSecond: finiteOrNull(requested > 0 ? capacity * (demandPerSecond / requested) : capacity),
       demandUtilization: resourceDemand(requested, capacity).utilization,
       ...(isLimitBinding && { limitBasis: limitBasisOf(node) }),
       ...(isShardReplica(node) && { readDemandPerSecond: operations().reads[node.index] ?? 0 }),

@@ -67,8 +67,8 @@ export function nodeReporter(
 ): (node: ResolvedNode) => SolverNode {
   const { compiled, demand, solution, loadIndependent, unmodeled } = solved;
   const loads = loadReports(solved).parts;
-  const metricsOf = metricsOfNodes(solved, budget);
   const operations = operationRates(compiled, demand);
+  const metricsOf = metricsOfNodes(solved, operations.writes, budget);
   const resourcesOf = resourceReporter(compiled, demand);
   const peakBacklogOf = loadIndependent.peakBacklogsAt(solution);
   const exactnessOf = (index: number, station: StationResult | undefined): Accuracy => {
@@ -144,13 +144,12 @@ type TrafficMetrics = Pick<
 
 type NodeLatencies = Pick<SolverNode, "residenceMs"> & { readonly waitMs: Pick<SolverNode["waitMs"], "p99"> };
 
-function metricsOfNodes(solved: SolvedDesign, budget: ReportBudget | null) {
+function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], budget: ReportBudget | null) {
   const { compiled, demand, solution, loadIndependent } = solved;
   const visits = visitsPerNode(compiled, solution);
   const routers = upstreamRouters(compiled.resolved);
   const pauses = once(() => pausesByNode(compiled, solution));
   const work = once(() => variableWorkByNode(compiled, solution));
-  const operations = once(() => operationRates(compiled, demand));
   const lateRejections = lateRejectionsByNode(compiled, solution);
   const fleets = once(() => fleetsOf(compiled.resolved));
   const latenciesOf = (node: ResolvedNode, station: StationResult, shaper: StationResult | null): NodeLatencies => {
@@ -201,7 +200,7 @@ function metricsOfNodes(solved: SolvedDesign, budget: ReportBudget | null) {
       offeredUtilization: roundToDigits(maxOf([station, ...pools], arrivalUtilization, atLimit), 12),
       utilization: station.utilization,
       unclippedUtilization: station.offeredUtilization,
-      headroom: load.demandUtilization > 0 ? finiteOrNull((load.capacityPerSecond ?? 0) / load.demandPerSecond) : null,
+      headroom: finiteOrNull(roundToDigits(1 / load.demandUtilization, 11)),
       queueLength: addMeans(station.meanQueueLength, limit?.shaper?.meanQueueLength),
       waitMs: { mean: addMeans(station.meanWaitMs, limit?.shaper?.meanWaitMs), p99: waitMs.p99 },
       residenceMs,
@@ -213,7 +212,7 @@ function metricsOfNodes(solved: SolvedDesign, budget: ReportBudget | null) {
       backlogGrowthPerSecond: backlog?.growthPerSecond ?? station.backlogGrowthPerSecond,
       instances: instancesInUse(node, servers),
       ...(node.kind.role === "replica"
-        ? replicasNeeded(fleets()(node), compiled, node, servers, operations().writes[index] ?? 0)
+        ? replicasNeeded(fleets()(node), compiled, node, servers, writeRates[index] ?? 0)
         : Number(node.settings["shards"]) > 1 ||
             node.quotas?.some(({ control }) => control.setting !== "instances") ||
             exceedsModelMemory(node.settings) ||

@@ -21,12 +21,12 @@ export function upstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
  * I/O or connection pools.
  */
 export function mayOverload(node: NodeFacts, factor: number): boolean {
-  for (const { from } of lookupsOf(node)) {
-    for (const { metrics } of downstreamNodes(from)) {
-      const scaledUtilization = metrics.demandUtilization * factor;
-      // 0 × Infinity is NaN, so assume that overload is possible.
-      if (saturates(scaledUtilization) || Number.isNaN(scaledUtilization)) return true;
-    }
+  const calleesOf = ({ callees }: NodeFacts) => callees.map(({ to }) => to);
+  const origins = lookupsOf(node).flatMap(({ from }) => calleesOf(from));
+  for (const { metrics } of reachableFrom(origins, calleesOf)) {
+    const scaledUtilization = metrics.demandUtilization * factor;
+    // 0 × Infinity is NaN, so assume that overload is possible.
+    if (saturates(scaledUtilization) || Number.isNaN(scaledUtilization)) return true;
   }
   for (const caller of upstreamNodes(node)) {
     if (isBlocking(caller) || caller.callees.some(({ connections }) => connections !== null)) return true;

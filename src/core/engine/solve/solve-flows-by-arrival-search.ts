@@ -1,6 +1,7 @@
 import { usesStation } from "#src/core/engine/flow/program-walk.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { Program } from "../model/analysis-model.ts";
+import { limiterRejectionRate } from "../rate-limiting/rate-limiter.ts";
 import { ArrivalSearch } from "./convergence/arrival-search.ts";
 import { Evaluation } from "./evaluation.ts";
 import type { PreparedModel } from "./prepared-model.ts";
@@ -13,8 +14,8 @@ const TOLERANCE = 1e-8;
 const MAX_ROUNDS = 400;
 
 /**
- * A fallback solver that searches for each station's arrival rate (see `ArrivalSearch`). It converges where direct
- * iteration oscillates: if long call sequences abort at a saturated station, or timeouts keep a station just below
+ * A fallback solver that searches for each resource's arrival rate (see `ArrivalSearch`). It converges where direct
+ * iteration oscillates: if long call sequences abort at a saturated resource, or timeouts keep a station just below
  * capacity. It's slower otherwise, and if retries allow several steady states, it can find any of them.
  */
 export function solveByArrivals(prepared: PreparedModel, load: number, admitted: Float64Array | null): SolvedFlows {
@@ -23,7 +24,7 @@ export function solveByArrivals(prepared: PreparedModel, load: number, admitted:
   // This search also covers resources that block on calls, so they need no `PoolAdmissionSearch`.
   const admissions = prepared.stations.map(() => null);
   let traffic = solveTraffic(model, graph, conditions, load);
-  const search = new ArrivalSearch(traffic.arrivals);
+  const search = new ArrivalSearch(ratesOf(traffic));
   for (let rounds = 1; ; rounds++) {
     traffic = withArrivals(traffic, search.arrivalsPerSecond());
     const evaluation = new Evaluation(prepared, traffic, conditions);
@@ -32,10 +33,13 @@ export function solveByArrivals(prepared: PreparedModel, load: number, admitted:
       conditions.rejected[station] = state.rejectedFraction;
       allocateToLanes(conditions, model.stations[station], station, state);
     });
+    for (const [index, limiter] of model.limiters.entries())
+      if (limiter.queueCapacity === undefined)
+        conditions.passed[index] = 1 - limiterRejectionRate(limiter, traffic.limiterArrivals[index] ?? 0);
     evaluation.run();
     const { next } = computeNextConditions(prepared, conditions, traffic, evaluation, admissions);
     const sent = solveTraffic(model, graph, next, load);
-    const residual = search.improve(sent.arrivals);
+    const residual = search.improve(ratesOf(sent));
     const converged = residual <= TOLERANCE;
     if (converged || rounds === MAX_ROUNDS) {
       const summary = { rounds, totalRounds: rounds, residual, converged, deadlockedStations: [], breakers: [] };
@@ -59,14 +63,18 @@ function preserveArrivalMix(before: Traffic, sent: Traffic): Traffic {
   return { ...sent, arrivals, arrivalsByStep: arrivalsBy };
 }
 
-/** Rescales the traffic to the given arrival rate per station. */
-function withArrivals(traffic: Traffic, arrivals: Float64Array): Traffic {
+const ratesOf = ({ arrivals, limiterArrivals }: Traffic): Float64Array =>
+  Float64Array.from([...arrivals, ...limiterArrivals]);
+
+/** Rescales the traffic to the given arrival rates, in the order of `ratesOf`. */
+function withArrivals(traffic: Traffic, rates: Float64Array): Traffic {
+  const arrivals = rates.slice(0, traffic.arrivals.length);
   const arrivalsBy = new Map<Program, number>();
   for (const [step, rate] of traffic.arrivalsByStep) {
     const before = isVisit(step) ? (traffic.arrivals[step.station] ?? 0) : 0;
     arrivalsBy.set(step, isVisit(step) && before > 0 ? (rate * (arrivals[step.station] ?? 0)) / before : rate);
   }
-  return { ...traffic, arrivals, arrivalsByStep: arrivalsBy };
+  return { ...traffic, arrivals, limiterArrivals: rates.slice(arrivals.length), arrivalsByStep: arrivalsBy };
 }
 
 function isVisit(step: Program): step is Program & { readonly op: "work" | "hold" } {

@@ -145,7 +145,15 @@ function iterateFlows(
     const isOscillating = weight === MIN_WEIGHT && sinceBest === MAX_STALLED_ROUNDS - 1 && residual > MIXING_THRESHOLD;
     // In a call loop, a tiny change in one probability can multiply the traffic, so more damping doesn't help.
     const isLoopOscillating = hasLoops && weight < 1 && round >= ROUNDS_WITH_LOOPS;
-    if (converged || round === maxRounds || ((isOscillating || isLoopOscillating) && !isPatient)) {
+    // So can a rate limit whose first rejection ends a long sequence of calls.
+    const isLimitOscillating =
+      weight === MIN_WEIGHT &&
+      next.passed.some((passed, limiter) => Math.abs(passed - (before.passed[limiter] ?? 1)) > MAX_USABLE_RESIDUAL);
+    if (
+      converged ||
+      round === maxRounds ||
+      ((isOscillating || isLoopOscillating || isLimitOscillating) && !isPatient)
+    ) {
       // Return `before`, the probabilities that produced this traffic, instead of the updated ones.
       const deadlockedStations = admissions.flatMap((admission, station) =>
         admission?.isDeadlocked === true ? [station] : [],

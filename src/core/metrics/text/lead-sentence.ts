@@ -6,6 +6,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -187,8 +188,16 @@ export function overloadedComponents({ verdict: { overloads = [] } }: HeadlineRe
   return unique(overloads.map(({ node }) => ownerId(node)));
 }
 
+function describeReachedLimit(design: Design, cause: NodeHeadline): string {
+  const limit = formatExceededLimit(design, cause, "It");
+  const isExceeded = componentState({ utilization: cause.demandUtilization, limitBasis: "quota" }) === "overloaded";
+  return isExceeded
+    ? `${limit}.`
+    : `${limit}. That leaves too little room for bursts and retries, so its callers fall behind.`;
+}
+
 function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
-  if (cause.limitBasis !== undefined) return `${formatExceededLimit(design, cause, "It")}.`;
+  if (cause.limitBasis !== undefined) return describeReachedLimit(design, cause);
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
   const point = report.breakingLoads.find(({ node }) => node === cause.id);
   if (point?.edge != null && point.load <= report.load)

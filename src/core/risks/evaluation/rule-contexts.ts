@@ -27,7 +27,8 @@ export function createRuleContexts(analysis: PreparedAnalysis, catalog: Catalog,
     isBrief: true,
   });
   // The added capacity has no price, so every rule quotes today's cost.
-  return { today, relieved: createContext(relieved, catalog, { ...relievedReport, cost: report.cost }, report) };
+  const context = createContext(relieved, catalog, { ...relievedReport, cost: report.cost }, report);
+  return { today: { ...today, relieved: context }, relieved: context };
 }
 
 function createContext(

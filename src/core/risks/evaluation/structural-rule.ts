@@ -21,6 +21,8 @@ export interface StructureContext {
   readonly resolved: ResolvedDesign;
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
+  /** Set in today's context of an overloaded design. */
+  readonly relieved?: StructureContext | null;
   nameOf(id: string): string;
   /** Solves a variant of the design, so yield first. */
   solve(change: WhatIfQuery): ChangedDesign | null;

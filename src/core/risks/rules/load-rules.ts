@@ -154,6 +154,7 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
   const { report, resolved, nameOf } = context;
   const blocked = report.nodes.filter(({ state, blockedBy }) => state === "blocked" && blockedBy === node.id);
   const names = formatNameList(blocked.map(({ id }) => nameOf(id)));
+  const blocker = saturates(node.demandUtilization) ? "It" : "Even at that load, its queueing delay";
   const backlogs = (blocked.length > 0 ? blocked : [node]).flatMap((each) => {
     const hasMessages = each.backlog !== null || limitsDelivery(resolved.nodeById.get(each.id));
     const growth = each.backlog?.growthPerSecond ?? each.backlogGrowthPerSecond;
@@ -164,7 +165,7 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
   const losesAfterMs = node.peakBacklog === undefined ? (node.backlog?.losesAfterMs ?? null) : null;
   return [
     ...(node.retryZone === "unstable" ? ["Retries add to that load."] : []),
-    ...(blocked.length === 0 ? [] : [`It blocks ${names}.`]),
+    ...(blocked.length === 0 ? [] : [`${blocker} blocks ${names}.`]),
     ...backlogs.slice(0, 1),
     ...(losesAfterMs === null
       ? []

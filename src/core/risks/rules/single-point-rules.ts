@@ -181,10 +181,17 @@ const insufficientRedundancy: StructuralRule = {
     );
     return solveOutages(context, outages, (consequence) =>
       // The retry storm rules report a failover that never recovers.
-      harmsRequests(consequence) ? describeFailingOutage(context, consequence) : null,
+      harmsRequests(consequence) || overloadsSurvivors(consequence)
+        ? describeFailingOutage(context, consequence)
+        : null,
     );
   },
 };
+
+/** If a blocked consumer takes up the excess, requests still succeed, but they wait behind its calls. */
+function overloadsSurvivors({ loss, saturated }: Consequence): boolean {
+  return loss.scope === "instance" && saturated.some(({ blockedBy }) => blockedBy === loss.target);
+}
 
 /** Finds the single points of failure that no request waits for. Only the outage table has their backlogs. */
 function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRule["check"] {

@@ -1,3 +1,4 @@
+import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import { downtimeMinutes, fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
@@ -14,7 +15,7 @@ import { formatAvailability, formatDurationMs, formatNumber, formatPercent } fro
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { digitsAgainst, formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedSla, isConfirmed, mayBeBuffered, mayBeReplicaPair } from "../evaluation/severity.ts";
-import type { StructuralRule } from "../evaluation/structural-rule.ts";
+import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
 const millisecondsPerYear = minutesPerAverageYear * 60_000;
 
@@ -56,13 +57,28 @@ function defaultBehind({ name, definition, metrics }: NodeFacts, rejects: boolea
   return isTail && !hasTail ? `the default tail latency of ${name}` : null;
 }
 
+type SloCheck = (context: StructureContext) => readonly StructuralFinding[];
+
+/** An overload's risk stands for the SLOs that it breaks. This adds those that are missed even without it. */
+function withHiddenMisses(check: SloCheck): SloCheck {
+  return (context) => {
+    const found = check(context);
+    const isHidden = ({ at: [id] = [] }: StructuralFinding): boolean => {
+      const journey = itemById(context.report.journeys, id);
+      return journey !== undefined && !hasSteadyState(journey) && !found.some(({ at }) => at?.[0] === id);
+    };
+    const hidden = context.relieved ? check(context.relieved).filter(isHidden) : [];
+    return [...found, ...hidden.map((each) => ({ ...each, impact: `With the overload fixed: ${each.impact}` }))];
+  };
+}
+
 /** A latency percentile exceeds its SLO. Failed requests count as too slow. */
 export const latencyMissed: StructuralRule = {
   id: "target.latency-missed",
   reads: "today",
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 4: service level objectives.",
-  check: ({ report, design, nameOf }) =>
+  check: withHiddenMisses(({ report, design, nameOf }) =>
     design.journeys.flatMap(({ id, name, targets, outcome }) => {
       const journey = itemById(report.journeys, id);
       // The overload or the outage is reported instead.
@@ -109,6 +125,7 @@ export const latencyMissed: StructuralRule = {
           };
         });
     }),
+  ),
 };
 
 /** A component is named as a cause from this fraction of a journey's downtime. */
@@ -139,7 +156,7 @@ export const availabilityMissed: StructuralRule = {
   reads: "today",
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 3: error budgets.",
-  check: ({ design, report }) =>
+  check: withHiddenMisses(({ design, report }) =>
     design.journeys.flatMap(({ id, name, availability, outcome }) => {
       const sloTarget = report.verdict.slos.find(
         (slo) => !slo.met && slo.type === "availability" && slo.journey === id,
@@ -189,4 +206,5 @@ export const availabilityMissed: StructuralRule = {
         },
       ];
     }),
+  ),
 };
