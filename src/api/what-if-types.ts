@@ -6,8 +6,8 @@ export interface Consequences {
   /** Input that the results leave out. If set, `--check` exits with 1. */
   readonly unread?: Verdict["unread"];
   readonly load: number;
-  /** Set if the design is overloaded. The results then assume that the overload is fixed. */
-  readonly isRelieved?: true;
+  /** IDs of overloaded components. The results assume the same counts, with capacity raised for 70% utilization. */
+  readonly relieved?: readonly string[];
   /** The number of low-traffic outages that `first` excludes. */
   readonly leftOut: number;
   /** The saved questions that have no result because they lack a target. Omitted if there are none. */
@@ -63,6 +63,8 @@ export interface Answer {
   /** With a space between them, the result and its reason form one sentence. */
   readonly result: string;
   readonly reason: string;
+  /** Set if the answer assumes more capacity than the design has. The `now` cells assume it too. */
+  readonly premise?: string;
   readonly rows: readonly Readonly<{
     label: string;
     subject?: string;
@@ -90,7 +92,7 @@ export interface TimedImpact {
   readonly durationMs: number;
   /** The requests sent in `durationMs`. */
   readonly requests: number;
-  /** Errors and timeouts beyond those of normal traffic, including those during recovery. */
+  /** Errors and timeouts beyond the normal error rate, including those during recovery. */
   readonly failedRequests: number;
   /** Requests that succeed after waiting in a backlog, including those during recovery. */
   readonly slowRequests: number;

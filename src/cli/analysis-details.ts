@@ -22,6 +22,7 @@ import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { riskListNote } from "#src/core/risks/risk-notes.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, inSentence, NO_VALUE } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -140,7 +141,7 @@ export function formatDetails(
   if (questions.length > 0) lines.push("", ...questions);
   const guesses = formatGuesses(analyzeGuesses(state, report), Number.POSITIVE_INFINITY, "");
   if (guesses.length > 0) lines.push("", ...guesses);
-  lines.push(...formatFindingLines(report));
+  lines.push(...formatFindingLines(report, riskListNote(design, report)));
   if (state.whatIfEffects.length > 0) lines.push(...formatRiskChangeLines(state));
   const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
   if (accepted.length > 0)

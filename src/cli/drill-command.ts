@@ -70,16 +70,14 @@ export async function printDrills(
   });
   if (json) {
     const jsonDrills = drills.map(({ consequence: _, ...drill }) => drill);
-    const { solved, isRelieved } = outageAnalysis;
-    print(
-      formatJson({ format: "plimsoll-drill", version: 1, load, solved, isRelieved, drills: jsonDrills, checklists }),
-    );
+    const { solved, relieved } = outageAnalysis;
+    print(formatJson({ format: "plimsoll-drill", version: 1, load, solved, relieved, drills: jsonDrills, checklists }));
     return;
   }
   print(
     [
       formatSubject(design, load),
-      ...(outageAnalysis.isRelieved ? [asIfFixedNote] : []),
+      ...(outageAnalysis.relieved ? [asIfFixedNote(design, outageAnalysis.relieved)] : []),
       ...drills.map((drill) => formatDrill(design, drill)),
       ...checklists.map(({ node, open, items }) => formatChecklist(nodeName(design, node), open, items)),
     ].join("\n\n"),

@@ -106,7 +106,7 @@ function formatSummary(design: Design, result: WhatIf): string {
     ...text(formatSubject(design, result.load)),
     ...invalidQuestions.flatMap(({ message }) => text(`Error: ${message} Repair or delete it.`)),
     ...text(`${formatWhatIfHeadline(result)}.`),
-    ...text(result.isRelieved ? asIfFixedNote : ""),
+    ...text(asIfFixedNote(design, result.relieved)),
     ...nameLine("Single points of failure", excluding(singlePoints, managedServices)),
     ...nameLine("Managed services and vendors", managedServices),
     ...outageTable(design, result, sortByImpact(outages)),

@@ -124,7 +124,7 @@ export function formatAnalysisResponse(
         : top.length < entries.length
           ? `Top ${maxRisks} of ${formatRiskCount(entries.length)}. Pass "allRisks" for the rest.`
           : `${formatRiskCount(entries.length)}.`,
-    ...[riskListNote(report)].filter(Boolean),
+    ...[riskListNote(design, report)].filter(Boolean),
     ...(listsAll ? entries : top).flatMap((entry) =>
       (listsAll ? membersOf(entry) : [entry]).map((risk, index) => {
         const remedy = formatFix(risk.fix) || (risk.prevention && `Prevention: ${risk.prevention}`);
@@ -248,8 +248,8 @@ export function formatWhatIfResponse(
   const lines = [
     ...invalidQuestions.map(({ message }) => `Error: ${message}`),
     ...(without === undefined ? [`${formatWhatIfHeadline(result)}.`] : []),
+    ...(result.relieved ? [asIfFixedNote(design, result.relieved)] : []),
     analyticModelNote,
-    ...(result.isRelieved ? [asIfFixedNote] : []),
     ...reported.map(
       (consequence) =>
         `If ${formatOutageName(design, consequence.loss)} fails: ${describeConsequence(design, consequence).join(" ")}`,

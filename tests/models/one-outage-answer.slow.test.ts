@@ -87,7 +87,7 @@ describe("an overloaded design", () => {
     const table = whatIf(analysis, catalog, { load, among: ({ target }) => target === "orders" });
     expect(table.consequences.map((row) => formatOutageVerdict(table, row))).toEqual(["outage"]);
     expect(outagesJson(analysis, table)).toMatchObject({
-      isRelieved: true,
+      relieved: expect.arrayContaining(["api"]),
       lostBefore: analysis.compiled.model.journeyIds,
       consequences: [{ verdict: "lost", failedPerSecond: 1000 * load, before: { okPerSecond: 1000 * load } }],
     });

@@ -85,3 +85,7 @@ export interface InstanceImbalance {
   /** Range of load, relative to the mean, that covers 99% of instances on random hash rings of this size. */
   readonly range99OverMean: readonly [low: number, high: number] | null;
 }
+
+export function overloadedIds(nodes: readonly Pick<NodeLoad, "id" | "state">[]): readonly string[] {
+  return nodes.filter(isOverloaded).map(({ id }) => id);
+}

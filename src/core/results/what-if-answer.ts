@@ -15,6 +15,8 @@ export interface WhatIfAnswer {
   /** With a space between them, the result and its reason form the lead. The reason can be empty. */
   readonly result: string;
   readonly reason: string;
+  /** Set if the answer assumes more capacity than the design has. The `now` cells assume it too. */
+  readonly premise?: string;
   readonly rows: readonly AnswerRow[];
   readonly marks: readonly AnswerMark[];
   /** Each was verified by solving the question again. They can be applied in any order. */
@@ -118,8 +120,8 @@ export interface TimedImpact extends OutcomeChange {
     readonly afterMs: number;
     readonly isAssumed: boolean;
   }[];
-  /** Times are from the start of the first effect. */
-  readonly timeline: readonly { readonly atMs: number; readonly backlog: number; readonly failedPerSecond: number }[];
+  /** Times are from the start of the first effect. `failedPerSecond` excludes the normal error rate. */
+  readonly timeline: readonly Readonly<Record<"atMs" | "backlog" | "failedPerSecond" | "allFailedPerSecond", number>>[];
 }
 
 export interface TimedJourney extends OutcomeChange {

@@ -1,5 +1,7 @@
+import type { Design } from "#src/core/design/document.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 
 /** Says why a report's risks are incomplete, or returns null if every rule ran. */
 export function describeUncheckedRisks({ isUnsolved, omitted, journeys }: AnalysisReport): string | null {
@@ -16,7 +18,6 @@ export function describeNoRisks(report: AnalysisReport): string {
 }
 
 /** A risk list shows this once. It's empty unless the design is overloaded. */
-export function riskListNote({ nodes, isUnsolved }: AnalysisReport): string {
-  const isRelieved = isUnsolved !== true && nodes.some(isOverloaded);
-  return isRelieved ? "Risks that aren't about the overload assume that it's fixed." : "";
+export function riskListNote(design: Design, { nodes, isUnsolved }: AnalysisReport): string {
+  return isUnsolved ? "" : asIfFixedNote(design, overloadedIds(nodes), "Other risks");
 }

@@ -49,7 +49,7 @@ export class TimelineRun {
   atMs = 0;
   network: FluidNetwork;
   readonly totals = { failed: [] as number[], lostMessages: 0, deadLetters: 0, extraCost: 0 };
-  readonly points: TimedImpact["timeline"][number][] = [{ atMs: 0, backlog: 0, failedPerSecond: 0 }];
+  readonly points: TimedImpact["timeline"][number][] = [];
   readonly steps: TimelineStep[] = [];
   readonly #consumerGroups: ReadonlyMap<string, ConsumerGroup>;
   /** By queue key. */
@@ -95,6 +95,7 @@ export class TimelineRun {
     }
     for (const queue of this.network.queues) queue.trimTo(this.#usualQueues.get(queue.settings.key)?.length ?? 0);
     this.#usualFailed = failedRatesOf(this.network);
+    this.points.push({ atMs: 0, backlog: 0, failedPerSecond: 0, allFailedPerSecond: sum(this.#usualFailed) });
     this.#costRate = extraCostRate(normal, fleets);
     this.#scale(Number.NEGATIVE_INFINITY);
   }
@@ -229,7 +230,8 @@ export class TimelineRun {
     }
     for (const [id, count] of backlogByBroker(queued))
       this.brokerPeaks.set(id, Math.max(count, this.brokerPeaks.get(id) ?? 0));
-    this.points.push({ atMs: toMs, backlog: totalBacklog(queued), failedPerSecond: sum(added) });
+    const backlog = totalBacklog(queued);
+    this.points.push({ atMs: toMs, backlog, failedPerSecond: sum(added), allFailedPerSecond: sum(failed) });
   }
 
   /** Returns the messages that overflowed or expired in the step. A broker keeps only those within its retention. */

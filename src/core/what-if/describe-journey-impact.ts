@@ -18,8 +18,16 @@ export function describeOutageImpact(design: Design, impact: Consequence | Inter
     return usual > minErrorRate ? `${describeOutcome(before)}, as usual` : "no requests fail";
   if (isDown(after)) return describeOutcome(after);
   const total = describeChange(impact, "requests");
+  const down = describeDownJourneys(design, journeys);
+  return down === null ? total : `${down}, and ${total}`;
+}
+
+export function describeDownJourneys(
+  design: Design,
+  journeys: readonly Pick<JourneyConsequence, "id" | "after">[],
+): string | null {
   const down = journeys.filter((journey) => isDown(journey.after)).map(({ id }) => journeyName(design, id));
-  return down.length === 0 ? total : `${formatNameList(down)} ${down.length === 1 ? "is" : "are"} down, and ${total}`;
+  return down.length === 0 ? null : `${formatNameList(down)} ${down.length === 1 ? "is" : "are"} down`;
 }
 
 function describeChange({ before, after }: OutcomeChange, requests: string): string {

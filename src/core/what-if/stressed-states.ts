@@ -20,7 +20,7 @@ const maxNodes = 100;
 
 /**
  * Adds metrics for two stress cases: the design at its load limit, and during the outage that causes the highest
- * utilization. If no outage exceeds the utilization target, uses the top-ranked outage.
+ * utilization. If no harmful outage exceeds the utilization target, uses the top-ranked outage.
  */
 export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog, whatIf: WhatIf): WhatIf {
   const { state } = analysis.compiled;
@@ -52,7 +52,7 @@ function afterFailovers(before: PreparedAnalysis, catalog: Catalog, initial: Var
   return withFailures(initial, catalog, stateAfter(state, failovers, []));
 }
 
-function peakUtilizationOf({ saturated, moreLoaded }: Consequence): number {
+function peakUtilizationOf({ verdict, saturated, moreLoaded }: Consequence): number {
   const highest = maxOf(moreLoaded, ({ utilizationAfter }) => utilizationAfter, saturated[0]?.utilization ?? 0);
-  return highest > utilizationTarget ? highest : 0;
+  return verdict !== "fine" && highest > utilizationTarget ? highest : 0;
 }

@@ -7,6 +7,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 import { addTo, descending, idsOf, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -39,8 +40,8 @@ export interface WhatIf {
   readonly managedServices: readonly string[];
   /** Whether each component can be removed. Empty unless the caller requested it. */
   readonly spared: readonly RemovalResult[];
-  /** Set if the design is overloaded, so that the results assume enough capacity. */
-  readonly isRelieved?: true;
+  /** The IDs of the overloaded components, if any. The results assume that their capacity is raised. */
+  readonly relieved?: readonly string[];
   /** The IDs of the journeys that are down for another reason, such as a scenario. Outages can't be checked for them. */
   readonly alreadyDown: readonly string[];
   /** Number of outages that needed their own analysis. The rest reuse an equivalent result or have no traffic. */
@@ -129,7 +130,7 @@ export function* assessOutages(
     consequences: lookUpAll(found, outages),
     singlePoints: unique([...singlePoints, ...stalls]),
     spared,
-    ...(baseline.analysis.compiled.state.relief && { isRelieved: true }),
+    ...(baseline.analysis.compiled.state.relief && { relieved: overloadedIds(baselineReport.nodes) }),
     alreadyDown: idsOf(baseline.report.journeys.filter(({ outcome }) => outcome !== null && isDown(outcome))),
     solved: outageCache.solved,
     leftOut: all.length - outages.length,

@@ -1,6 +1,7 @@
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { deploymentSection } from "./describe-components.ts";
-import { type Block, type Blocks, heading, type ReportDocument } from "./document.ts";
+import { type Block, type Blocks, caption, heading, type ReportDocument } from "./document.ts";
 import { estimateHeight } from "./estimate-height.ts";
 import { textArea } from "./page-layout.ts";
 import type { ReportContext, RowLimit } from "./report-context.ts";
@@ -162,7 +163,12 @@ function dataSection(context: ReportContext): Blocks {
 function stressSection(context: ReportContext): Blocks {
   const items = buildStressDiagrams(context, textArea.height / 2 - 30);
   if (items.length === 0) return [];
-  return [...(items[0]?.page === undefined ? [heading(2, "Diagram under stress")] : []), { type: "pictures", items }];
+  const note = caption(asIfFixedNote(context.design, context.whatIf?.relieved, "Diagrams of outages"));
+  return [
+    ...(items[0]?.page === undefined ? [heading(2, "Diagram under stress")] : []),
+    ...note,
+    { type: "pictures", items },
+  ];
 }
 
 function toAppendixBlock([title, blocks]: readonly [string, Blocks], index: number): Block {

@@ -8,6 +8,7 @@ import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { isOverload } from "#src/core/risks/open-risks.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
+import { riskListNote } from "#src/core/risks/risk-notes.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
@@ -56,8 +57,8 @@ it("keeps an outage risk in an overload, with a fix that works on the real desig
   const { design, report, riskOf } = solve(sketchFrom("users 9k/s -> alb -> api x2"));
   expect(report.risks[0]?.title).toBe("API is overloaded");
   const { rule, impact, fix } = riskOf("structure.survivors-overloaded");
-  expect(impact).toContain("enough capacity to run API at about 70% utilization");
-  expect(formatFindingLines(report).filter((line) => line.includes("assume that it's fixed"))).toHaveLength(1);
+  expect(impact).toMatch(/^With the capacity of API raised: /);
+  expect(riskListNote(design, report)).toMatch(/overloads API\. Other risks assume the same instance counts.* 70%/);
   const fixed = required(evaluateVariant({ design, catalog }, { edits: [required(fix, "fix").edit] }), "variant");
   const { risks } = reportForRules(fixed.analysis, catalog, 1, new Set([rule]));
   expect(risks.filter((risk) => risk.rule === rule || isOverload(risk))).toEqual([]);

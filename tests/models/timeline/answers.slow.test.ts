@@ -193,7 +193,7 @@ test("a slowdown is blamed on the component that requests wait for, despite a la
   expect(reason).toBe("because api can't scale fast enough. Recovery takes 4\u00a0h.");
 });
 
-test("a gateway's timeouts are marked, and an overload behind another counts only what reaches it", () => {
+test("a gateway's timeouts are marked, and an overload behind another is labeled with its demand", () => {
   const { marks } = answerOf(
     {
       nodes: [
@@ -213,7 +213,7 @@ test("a gateway's timeouts are marked, and an overload behind another counts onl
     spike(4, 3600),
   );
   expect(marks[1]).toMatchObject({ node: "gateway", label: expect.stringMatching(/^(99.*|100)% fail/) });
-  expect(marks.at(-1)?.label).toBe("150% of capacity");
+  expect(marks.at(-1)).toMatchObject({ label: "200% of capacity", utilization: expect.closeTo(1.5) });
 });
 
 test("a backlog that new instances release exceeds a rate limit downstream", () => {

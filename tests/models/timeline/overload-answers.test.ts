@@ -3,7 +3,6 @@ import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { describeDifferences, expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
@@ -59,6 +58,22 @@ test("a small spike counts a backlog that already grows, and blames the consumer
   expect(notes).toContain("Normal traffic already overloads backend.");
 });
 
+test("a spike marks a quota with its demand, and names the backlog that never drains", () => {
+  const { marks, result } = answerOf(throttled, spike(1.4, 3600));
+  expect(marks.at(-1)?.label).toMatch(/^1,?000% of quota/);
+  expect(result).toContain("the backlog for worker never drains");
+});
+
+test.each([
+  [120_000, /^No requests fail, but.* In a longer outage, 20% of requests fail/],
+  [360_000, /^Once queues are full, 20% of requests fail/],
+])("a queue absorbs the start of a %d ms outage, which is the cause of the overload", (forMs, lead) => {
+  const text = oneService(serves(40, { instances: 3 }));
+  const { result, reason } = answerOf(text, { type: "down", target: "api", amount: 1, forMs });
+  expect(`${result} ${reason}`).toMatch(lead);
+  expect(reason).toContain("because 1 instance of api is down, which overloads the rest.");
+});
+
 test("a growing backlog isn't shown as 0 if the question doesn't add to it", () => {
   const { rows, outcome } = answerOf(throttled, spike(1, 3600));
   expect(rows.find(({ label }) => label === "Peak backlog")?.whatIf.text).toBe("Growing");
@@ -66,22 +81,30 @@ test("a growing backlog isn't shown as 0 if the question doesn't add to it", () 
 });
 
 test.each([
-  ["has spare capacity", 40, []],
-  ["is overloaded", 20, [asIfFixedNote]],
+  ["has spare capacity", 40, undefined],
+  ["is overloaded", 20, expect.stringMatching(/overloads api\. .*same instance counts, with capacity raised.* 70%/)],
 ])("an outage's lead quotes the outage table, and its rows only count, if the design %s", (_, capacity, note) => {
   const text = oneService(serves(capacity, { instances: 3 }));
   const { design, analysis, catalog } = solve(designOf(text));
   const [row] = whatIf(analysis, catalog, { load: 1, among: ({ scope }) => scope === "instance" }).consequences;
-  const { result, rows, notes, impact } = answerOf(text, { type: "down", target: "api", amount: 1, forMs: 600_000 });
+  const { result, rows, premise, impact } = answerOf(text, {
+    type: "down",
+    target: "api",
+    amount: 1,
+    forMs: 7_200_000,
+  });
   expect(result.toLowerCase()).toBe(describeOutageImpact(design, present(row)));
   expect(JSON.stringify(rows)).not.toContain("%");
-  expect(notes.filter((each) => each === asIfFixedNote)).toEqual(note);
+  expect(premise).toEqual(note);
   expect(impact?.before.okPerSecond).toBe(100);
 });
 
 test("a spike on an overloaded design gives totals before and after", () => {
-  const { result } = answerOf({ ...oneService(), ratePerSecond: 250 }, spike(2, 7200));
-  expect(result).toBe("60% of requests fail and 40% are slow (normally, 20% fail)");
+  const { result, reason, lists } = answerOf({ ...oneService(), ratePerSecond: 250 }, spike(2, 7200));
+  expect(result).toBe("60% of requests fail and 40% are slow");
+  expect(reason).toContain("Normally, 20% of requests fail and 80% are slow.");
+  // (500 - 200) req/s for two hours.
+  expect(lists[0]?.items[0]?.text).toMatch(/: 2\.2M \(60% fail/);
 });
 
 test("a card behind an overloaded consumer shows only the traffic that gets through", () => {

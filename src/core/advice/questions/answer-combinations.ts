@@ -5,7 +5,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { asIfFixedNote, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type {
   AnswerList,
@@ -52,7 +52,14 @@ export function* answerCombinations(
       items: listItems(state, rankSingles(state, singles), true).slice(0, maxListedSingles),
     },
   ].filter(({ items }) => items.length > 0);
-  const shared = { question, lists, combinations, notes: describeSearch(state, combinations) };
+  const premise = asIfFixedNote(state.design, overloadedIds(report.nodes));
+  const shared = {
+    question,
+    ...(premise && { premise }),
+    lists,
+    combinations,
+    notes: describeSearch(state, combinations),
+  };
   const [first] = pairs;
   if (first === undefined) {
     const caveat =
@@ -222,7 +229,6 @@ function describeSearch(
       `A failure counts if, after failover, it fails or slows more than ${formatPercent(minErrorRate)} of a journey's requests${slos.length > 0 ? " or misses a latency SLO." : ". Set a latency SLO to also find slowdowns."}`,
       slos.some(({ met }) => !met) && "Errors and missed SLOs that the design already has don't count.",
     ],
-    ...(report.nodes.some(isOverloaded) ? [[asIfFixedNote]] : []),
     ["Pairs are independent failures. A shared cause, such as a bad deployment, is usually more likely."],
   ].map((sentences) => joinNonEmpty(sentences, " "));
 }

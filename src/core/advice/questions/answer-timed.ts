@@ -4,9 +4,10 @@ import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { effectDurationMs, withTiming } from "#src/core/transient/stages.ts";
 import { failsDifferently, isOutage, type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
@@ -24,7 +25,7 @@ import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { timedLead } from "./timed-lead.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
-import { alreadyFails, failedShareOf, timedRows } from "./timed-rows.ts";
+import { failedCountOf, failedShareOf, timedRows } from "./timed-rows.ts";
 import { rememberAnswer } from "./worsened-answers.ts";
 
 type TimedQuestion = Extract<WhatIfQuestion, { readonly effects: unknown }>;
@@ -54,10 +55,9 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion): Answering {
   const { normal, impact } = result;
   const state = impact.isRelieved ? { ...today, analysis: normal.analysis, report: normal.report() } : today;
   // A fix that's sized from assumed capacity would be too small for the real design.
-  const assumed = impact.isRelieved
-    ? report.nodes.filter((node) => isOverloaded(node) && itemById(overloadedBy(result), node.id))
-    : [];
-  const advice = `Scale ${formatShortList(nodeNames(design, idsOf(assumed)))} for normal traffic first, and then ask again.`;
+  const relieved = impact.isRelieved ? overloadedIds(report.nodes) : [];
+  const assumed = relieved.filter((id) => itemById(overloadedBy(result), id));
+  const advice = `To see fixes for this outage, first fix today's overload of ${formatShortList(nodeNames(design, assumed))}.`;
   const { fixes, fixed, notes } =
     assumed.length > 0 ? { fixes: [], fixed: undefined, notes: [advice] } : yield* timedFixes(state, effects, result);
   const failures = effects.filter(({ type }) => type !== "traffic");
@@ -69,6 +69,7 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion): Answering {
   return succeed({
     question,
     ...timedLead(state, effects, result, { outage, hasFallbacks: fallbacks.length > 0 }),
+    ...(impact.isRelieved && { premise: asIfFixedNote(design, relieved) }),
     rows: timedRows(state, result, outage !== null, fixed),
     marks: timedMarks(result, targetLabels(design, effects)),
     fixes,
@@ -83,7 +84,7 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion): Answering {
       ...listsOf(design, result, outage !== null),
       ...list("Recovery time objective", describeRecoveryObjective(design, outage?.meetsRecoveryTime ?? null)),
     ],
-    notes: [...(impact.isRelieved ? [asIfFixedNote] : []), ...notes, ...notesOf(state, effects, result)],
+    notes: [...notes, ...notesOf(state, effects, result)],
     impact,
     ...(fixed && { impactWithFixes: fixed.impact }),
   });
@@ -112,7 +113,7 @@ function describeRecoveryObjective({ requirements }: Design, isMet: boolean | nu
 }
 
 function listsOf(design: Design, { impact }: TimedResult, showsCounts: boolean): readonly AnswerList[] {
-  const failing = impact.journeys.filter(({ failedRequests }) => failedRequests > 1).sort(descending(failedShareOf));
+  const failing = impact.journeys.filter((each) => failedCountOf(each) > 1).sort(descending(failedShareOf));
   // Skip the few requests that blocked callers keep in a queue.
   const backlogs = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),
@@ -121,9 +122,8 @@ function listsOf(design: Design, { impact }: TimedResult, showsCounts: boolean):
     ...list(
       "Failed requests",
       failing.map((each) => {
-        const amount = `${count(each.failedRequests)}${alreadyFails(each) ? " more" : ""}`;
-        const shares = showsCounts ? "" : ` (${formatOutcome(each.after)})`;
-        return `${journeyName(design, each.id)}: ${amount}${shares}`;
+        const shares = isDown(each.after) ? " (down)" : ` (${formatOutcome(each.after)})`;
+        return `${journeyName(design, each.id)}: ${count(failedCountOf(each))}${showsCounts ? "" : shares}`;
       }),
     ),
     ...list(
@@ -158,6 +158,7 @@ function notesOf(
   const names = (ids: readonly string[]): string => formatShortList(nodeNames(design, unique(ids)));
   const stuck = impact.backlogs.filter(({ recoveryMs }) => recoveryMs === null).map(({ node }) => node);
   const behind = stuck.filter((node) => usual.growing.includes(node));
+  const overloaded = [...overloadedIds(report.nodes), ...usual.growing.flatMap((node) => usualLimitsOf(timed, node))];
   const excluded = excluding(usual.growing, stuck);
   const open = effects.find(({ type, forMs }) => type !== "cold" && forMs === undefined);
   const deadlineMs = maxOf(network.pools, ({ queue }) =>
@@ -183,8 +184,7 @@ function notesOf(
     steady !== null &&
       failsDifferently(steady, impact.before) &&
       `If normal traffic queues forever, as in the analysis, ${describeOutcome(steady)}.`,
-    usual.growing.length > 0 &&
-      `Normal traffic already overloads ${names(usual.growing.flatMap((node) => usualLimitsOf(timed, node)))}.`,
+    overloaded.length > 0 && `Normal traffic already overloads ${names(overloaded)}.`,
     excluded.length > 0 && `Totals and recovery exclude the existing backlog of ${names(excluded)}.`,
     behind.length === 0 &&
       stuck.length > 0 &&

@@ -1,8 +1,8 @@
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
-import type { TimedResult } from "#src/core/transient/timed-impact.ts";
+import { isOutage, type TimedResult } from "#src/core/transient/timed-impact.ts";
 import { descending, idsOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -125,11 +125,8 @@ export function mainCause(
   const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
   // An overload that only messages wait for doesn't explain what happens to requests.
   const relevant = awaiting.length > 0 && failures.length > 0 ? [] : overloaded;
-  const [overload] = are(
-    [...blamedByTable, ...overloaded.filter(delaysJourney), ...relevant].slice(0, 1),
-    "overloaded",
-    rejectedBy,
-  );
+  const [limit] = [...blamedByTable, ...overloaded.filter(delaysJourney), ...relevant];
+  const [overload] = are(limit === undefined ? [] : [limit], "overloaded", rejectedBy);
   const lasting = [...ofZone, ...ofEffects, ...(overload ? [overload] : [])];
   const ofScaling = causeOf(
     blamed,
@@ -138,8 +135,12 @@ export function mainCause(
   );
   const candidates = phase === "brief" && isDelay ? delays : [...ofScaling, ...delays, ...lasting];
   const [main] = candidates.sort(descending(({ failed }) => Math.round(failed())));
-  if (main === undefined) return null;
+  if (main === undefined || overload === undefined || limit === undefined) return main?.text ?? null;
   // Requests survive a component that fails none of them, such as a cache.
-  if (overload && awaiting.length > 0 && ofZone.includes(main) && main.failed() < 1) return overload.text;
-  return overload && ofEffects.includes(main) ? `${main.text} and ${overload.text}` : main.text;
+  const isOverload = main === overload || (awaiting.length > 0 && ofZone.includes(main) && main.failed() < 1);
+  if (!isOverload && !ofEffects.includes(main)) return main.text;
+  if (!isOverload && (effects.length > 1 || !isOutage(effects))) return `${main.text} and ${overload.text}`;
+  if (!isOutage(effects)) return overload.text;
+  const victim = effects.every(({ target }) => target === limit) ? "the rest" : nodeName(design, limit);
+  return `${formatShortList(effects.map((effect) => describeEffect(design, effect)))}, which overloads ${victim}`;
 }

@@ -1,6 +1,6 @@
 import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { describeOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
@@ -11,13 +11,13 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
+import { describeDownJourneys, describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { isWorse } from "#src/core/what-if/outcome-change.ts";
+import { addedFailuresPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { mainCause } from "./timed-causes.ts";
-import { alreadyFails, failedShareOf, mostSlowed } from "./timed-rows.ts";
+import { alreadyFails, failedShareOf, mostSlowed, totalFailed } from "./timed-rows.ts";
 
 const duration = (ms: number): string => formatDurationMs(ms, { digits });
 const count = (amount: number): string => formatCount(amount, { digits });
@@ -37,14 +37,15 @@ export function timedLead(
 ): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
   const { design } = state;
   const { impact, usual } = timed;
-  const quote = outage && quoteOutage(design, outage, impact.durationMs);
-  const errors = quote?.text ?? describeErrors(design, impact, outage !== null);
+  const quote = outage && quoteOutage(design, outage, impact);
+  const errors = quote?.text ?? describeErrors(impact, outage !== null);
   const losses = describeLosses(impact);
   const recovery = describeRecovery(design, impact);
   const aftermath = [...losses, ...recovery];
   const outcome = isSevere(impact) ? "bad" : "warning";
+  const context = errors !== null && !quote ? describeContext(design, impact) : "";
   const lead = (result: string, cause: string | null, rest: readonly string[] = []): ReturnType<typeof timedLead> => {
-    const more = rest.length > 0 ? ` ${capitalize(joinWithAnd(rest))}.` : "";
+    const more = rest.length > 0 ? `${context} ${capitalize(joinWithAnd(rest))}.` : context;
     if (cause === null) return { outcome, result: `${result}.`, reason: more.trim() };
     return { outcome, result, reason: `because ${cause}.${more}` };
   };
@@ -53,7 +54,8 @@ export function timedLead(
     const cause = mainCause(state, effects, timed, { phase: quote?.phase, blamedByTable });
     // The outage table has no autoscaling, so its impact can end long before the repair.
     const isReplaced = timed.fleets.some(({ node, lost }) => lost > 0 && blamedByTable.includes(node));
-    const result = isReplaced ? `Until failed instances are replaced, ${errors}` : capitalize(errors);
+    const condition = isReplaced ? "until failed instances are replaced, " : quote?.condition;
+    const result = capitalize(`${condition ?? ""}${errors}`);
     const brief = quote?.phase === "lasting" && (outage?.transition ?? outage?.interruption);
     const scope = brief ? `with the extra errors of the first ${duration(brief.lastsMs)}` : "in total";
     const totals = quote && impact.failedRequests > 1 ? [`${scope}, ${describeCount(impact)}`] : [];
@@ -61,12 +63,15 @@ export function timedLead(
   }
   const [none, near] = impact.failedRequests > 1 ? ["Almost no", "near"] : ["No", "at"];
   const usualShare = formatShare(sharesOf(impact.before).failed);
-  const unchanged = alreadyFails(impact) ? `The error rate stays ${near} ${usualShare}` : `${none} requests fail`;
+  const hasUsualErrors = impact.journeys.some(alreadyFails);
+  const unchanged = hasUsualErrors ? `The error rate stays ${near} ${usualShare}` : `${none} requests fail`;
   const slowdown = slowdownOf(state, timed);
   const fallbacks = hasFallbacks ? ["some calls fall back"] : [];
   if (slowdown !== null) {
     const cause = mainCause(state, effects, timed, { slowedJourney: mostSlowed(state, impact)?.id });
-    return lead(`${unchanged}, but ${joinWithAnd([slowdown, ...fallbacks])}`, cause, aftermath);
+    const slowed = lead(`${unchanged}, but ${joinWithAnd([slowdown, ...fallbacks])}`, cause, aftermath);
+    if (!outage?.journeys.some(isWorse)) return slowed;
+    return { ...slowed, reason: `${slowed.reason} In a longer outage, ${describeOutageImpact(design, outage)}.` };
   }
   const backlog = impact.peakBacklog > 0 ? [`the backlog reaches ${count(impact.peakBacklog)}`] : [];
   const others = [...losses, ...backlog, ...fallbacks, ...recovery];
@@ -96,31 +101,39 @@ function isSevere({ recoveryMs, lostMessages, deadLetters, journeys }: TimedImpa
 function quoteOutage(
   design: Design,
   outage: Consequence,
-  durationMs: number,
-): { readonly text: string; readonly phase: "brief" | "lasting" } | null {
+  { durationMs, failedRequests }: TimedImpact,
+): { readonly text: string; readonly condition?: string; readonly phase: "brief" | "lasting" } | null {
   const brief = outage.transition ?? outage.interruption;
-  if (outage.journeys.some(isWorse) && durationMs > (brief?.lastsMs ?? 0))
-    return { text: describeOutageImpact(design, outage), phase: "lasting" };
+  if (outage.journeys.some(isWorse) && durationMs > (brief?.lastsMs ?? 0)) {
+    // The table is a steady state, and a queue fails no requests until it's full.
+    const steadyCount = (addedFailuresPerSecond(outage) * durationMs) / 1000;
+    const isAbsorbed = isBacklogged(outage.after) && failedRequests + 1 < steadyCount / 2;
+    if (isAbsorbed && failedRequests <= 1) return null;
+    const condition = isAbsorbed ? "once queues are full, " : "";
+    return { text: describeOutageImpact(design, outage), condition, phase: "lasting" };
+  }
   if (brief === null) return null;
   const time = duration(Math.min(durationMs, brief.lastsMs));
   return { text: `for ${brief.phases ? "up to " : ""}${time}, ${describeOutageImpact(design, brief)}`, phase: "brief" };
 }
 
 function describeCount(impact: TimedImpact): string {
-  return `about ${count(impact.failedRequests)}${alreadyFails(impact) ? " more" : ""} requests fail`;
+  return `about ${count(totalFailed(impact))} requests fail`;
 }
 
-function describeErrors(design: Design, impact: TimedImpact, showsCount: boolean): string | null {
-  const { journeys, before, after, failedRequests, requests, peakBacklog } = impact;
+function describeErrors(impact: TimedImpact, showsCount: boolean): string | null {
+  const { journeys, after, failedRequests, peakBacklog } = impact;
   const isMinor = peakBacklog > 0 && journeys.every((each) => each.failedRequests <= 1e-4 * each.requests);
   if (failedRequests <= 1 || isMinor) return null;
-  const down = journeys.filter((each) => isDown(each.after)).map(({ id }) => journeyName(design, id));
-  if (showsCount || (failedRequests < 0.01 * requests && down.length === 0)) return describeCount(impact);
-  const details = [
-    ...(down.length > 0 && !isDown(after) ? [`down: ${formatShortList(down)}`] : []),
-    ...(alreadyFails(impact) ? [`normally, ${formatShare(sharesOf(before).failed)} fail`] : []),
-  ];
-  return details.length > 0 ? `${describeOutcome(after)} (${details.join("; ")})` : describeOutcome(after);
+  const isRare = failedShareOf(impact) < 0.01 && !journeys.some((each) => isDown(each.after));
+  return showsCount || isRare ? describeCount(impact) : describeOutcome(after);
+}
+
+/** Returns sentences, each after a space, about the journeys that are down and the normal error rate. */
+function describeContext(design: Design, { journeys, before, after }: TimedImpact): string {
+  const down = isDown(after) ? null : describeDownJourneys(design, journeys);
+  const usual = journeys.some(alreadyFails) ? ` Normally, ${describeOutcome(before)}.` : "";
+  return down === null ? usual : ` ${down}.${usual}`;
 }
 
 function describeLosses({ deadLetters, lostMessages }: TimedImpact): readonly string[] {
@@ -130,10 +143,12 @@ function describeLosses({ deadLetters, lostMessages }: TimedImpact): readonly st
   ].filter((clause) => clause !== false);
 }
 
-function describeRecovery(design: Design, { recoveryMs, durationMs, mayCollapse }: TimedImpact): readonly string[] {
+function describeRecovery(design: Design, impact: TimedImpact): readonly string[] {
+  const { recoveryMs, durationMs, mayCollapse, backlogs } = impact;
+  const stuck = backlogs.find((each) => each.recoveryMs === null)?.node ?? "";
   return [
     recoveryMs === null
-      ? "the backlog never drains"
+      ? `the backlog for ${nodeName(design, stuck)} never drains`
       : recoveryMs >= Math.max(1000, 0.01 * durationMs) && `recovery takes ${duration(recoveryMs)}`,
     mayCollapse.length > 0 && `${formatShortList(nodeNames(design, mayCollapse))} may collapse`,
   ].filter((clause) => clause !== false);

@@ -90,7 +90,9 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
       { node: id, role, label, utilization: state.down.has(id) ? null : utilization, isFlow: true, ...size },
     ];
     const limit = limitBasis !== undefined && isVendorLimit(node) ? "of quota" : null;
-    const usage = `${formatUtilization(utilization)} ${limit ?? (saturates(utilization) ? "of capacity" : "busy")}`;
+    // A consumer slows down to its dependency's limit, so only demand shows how much capacity a cause lacks.
+    const shown = causes.has(id) ? Math.max(utilization, demand) : utilization;
+    const usage = `${formatUtilization(shown)} ${limit ?? (saturates(shown) ? "of capacity" : "busy")}`;
     const [target, backlog, loss] = [targets.get(id), brokerPeaks.get(id), state.zoneLosses?.get(id)];
     if (result.failovers.has(id)) return mark("cause", "Fails over");
     if (state.down.has(id)) return mark("cause", "Down");

@@ -4,11 +4,13 @@ import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { estimateDigits as digits, formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { offeredRateOf } from "#src/core/what-if/outcome-change.ts";
 
 export interface FixedResult extends TimedResult {
   /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */
@@ -17,8 +19,18 @@ export interface FixedResult extends TimedResult {
 
 export const failedShareOf = ({ after }: OutcomeChange): number => sharesOf(after).failed;
 
-/** Whether a notable share of requests fails without the question's effects. Counts of failed requests exclude it. */
+/** Whether a notable share of requests fails without the question's effects. */
 export const alreadyFails = ({ before }: OutcomeChange): boolean => sharesOf(before).failed >= minErrorRate;
+
+/** Counts all failed requests in the question's period. `failedRequests` excludes the normal error rate. */
+export function failedCountOf(journey: TimedJourney, side: keyof OutcomeChange = "after"): number {
+  if (!alreadyFails(journey)) return side === "after" ? journey.failedRequests : 0;
+  return Math.round(journey.requests * ratioOrZero(journey[side].failedPerSecond, offeredRateOf(journey[side])));
+}
+
+export function totalFailed({ journeys }: TimedImpact, side?: keyof OutcomeChange): number {
+  return sumBy(journeys, (each) => failedCountOf(each, side));
+}
 
 /** A p99 that grows by more than this factor is marked as worse. */
 const worseP99Factor = 1.5;
@@ -52,7 +64,7 @@ export function timedRows(
     cellOf: (impact: TimedImpact, of: FixedResult) => readonly [string, isBad: boolean],
   ): AnswerRow => {
     const [text, isBad] = cellOf(result.impact, result);
-    const whatIf: AnswerCell = { text, ...(isBad && { change: "worse" }) };
+    const whatIf: AnswerCell = { text, ...(isBad && text !== now && { change: "worse" }) };
     return { label, now: { text: now }, whatIf, ...(fixed && { withFixes: { text: cellOf(fixed.impact, fixed)[0] } }) };
   };
   const count = (amount: number): readonly [string, boolean] => [formatCount(amount, { digits }), amount > 0];
@@ -86,11 +98,10 @@ export function timedRows(
       return [format(share), key === "failed" ? failedRequests > 1 : share > now + minErrorRate];
     });
   };
-  const failedRow = (label: string, now: string): AnswerRow =>
-    row(label, now, (impact) => count(impact.failedRequests));
+  const [usualCount] = count(totalFailed(result.impact, "before"));
   const outcomeRows = showsCounts
     ? [
-        alreadyFails(result.impact) ? failedRow("Extra failed requests", NO_VALUE) : failedRow("Failed requests", "0"),
+        row("Failed requests", usualCount, (impact) => count(totalFailed(impact))),
         ...rowIfAny("Slow requests", "slowRequests"),
       ]
     : [

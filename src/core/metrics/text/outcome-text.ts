@@ -1,9 +1,18 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 
-/** A view of an overloaded design shows this once, beside its results about outages. */
-export const asIfFixedNote = "These results assume that the overload is fixed.";
+/** A view shows this once, right after its lead. It's empty if nothing is overloaded. */
+export function asIfFixedNote(design: Design, overloaded: readonly string[] = [], subject = "These results"): string {
+  if (overloaded.length === 0) return "";
+  const names = formatShortList(nodeNames(design, overloaded));
+  const relief = `capacity raised so that normal traffic uses about ${formatShare(utilizationTarget)} of it`;
+  return `Normal traffic already overloads ${names}. ${subject} assume the same instance counts, with ${relief}.`;
+}
 
 const minShare = 1e-5;
 

@@ -2,12 +2,10 @@ import type { Rule } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
-import { formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { noteAssumption } from "./assumed-overload.ts";
 import { completeFinding } from "./complete-finding.ts";
@@ -43,10 +41,8 @@ export function findingToRisk(
   const isOverload = overloadRules.has(rule.id);
   const { title } = finding;
   const { impact, prevention } = isOverload && assumption !== null ? noteAssumption(finding, assumption) : finding;
-  const notes = [
-    ...(condition === undefined ? [] : [`This depends on ${condition}.`]),
-    ...(rule.reads === "spare-capacity" ? noteScaledNodes(design, nodes) : []),
-  ];
+  const premise = rule.reads === "spare-capacity" ? noteScaledNodes(design, nodes) : [];
+  const notes = condition === undefined ? [] : [`This depends on ${condition}.`];
   const isOwnSinglePoint =
     finding.singlePointOfFailure && affected?.metrics.availabilityFrom === "failures-and-repairs";
   const minutes = minutesPerYear || 1;
@@ -64,7 +60,7 @@ export function findingToRisk(
     edges: finding.edges.filter((id) => !isDerivedId(id)),
     title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
     evidence: { ...finding.evidence, ...(affected && overloadEvidence(rule, affected)) },
-    impact: [impact, ...notes].join(" "),
+    impact: [...premise, impact, ...notes].join(" "),
     detection: finding.detection,
     response: finding.response,
     prevention,
@@ -92,10 +88,7 @@ function overloadEvidence({ id, reads, supersedes = [] }: Rule, { metrics }: Nod
 
 function noteScaledNodes(design: DesignFacts, ids: readonly string[]): readonly string[] {
   const scaled = ids.flatMap((id) => itemById(design.nodes, id) ?? []).filter(({ today }) => isOverloaded(today));
-  if (scaled.length === 0) return [];
-  return [
-    `These numbers assume enough capacity to run ${listNames(scaled)} at about ${formatPercent(utilizationTarget)} utilization.`,
-  ];
+  return scaled.length === 0 ? [] : [`With the capacity of ${listNames(scaled)} raised:`];
 }
 
 function settingsToConfirm(assumption: Assumption | null): readonly MissingSetting[] {

@@ -89,7 +89,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     .filter((node) => node === worst || !isFailing || harmOf(node.id) > 0)
     .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
-  const count = (verb === "takes down" ? down : alike).length;
+  const count = (verb === "takes down" ? down : saturated.filter(({ blockedBy }) => !blockedBy)).length;
   const subject = alike.length > 2 ? `${count} components` : listNames(alike);
   return {
     nodes: causes,

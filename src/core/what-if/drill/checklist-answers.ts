@@ -169,7 +169,7 @@ export const answerers: Readonly<
       return known(`It can handle ${formatRateOf(capacityPerSecond)} and currently has no traffic.${limit}`);
     const opening =
       isOverloadedOrBlocked(metrics) || isThrottled(metrics)
-        ? "Yes. It's already"
+        ? "Yes. With today's capacity, it's already"
         : `Yes, at ${formatLimit(headroom)} its current load. It now runs`;
     return known(`${opening} at ${formatUtilization(demandUtilization)} utilization.${limit}`);
   },

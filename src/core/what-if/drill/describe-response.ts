@@ -68,6 +68,8 @@ export function describeFailover({
   }
   const others = unitsActive - 1;
   if (extent === "whole" || others === 0) return [];
+  if (consequence.saturated.some(({ node }) => node === consequence.loss.target))
+    return [`The rest of ${name} gets all requests, and can't keep up.`];
   return [
     others === 1
       ? `The other instance of ${name} handles all requests.`

@@ -44,7 +44,7 @@ export function OpenRisks() {
   const filterName = useSession(({ design }) =>
     nodeFilter !== null && design.nodes.has(nodeFilter.id) ? nodeName(design, nodeFilter.id) : null,
   );
-  const note = useSession(({ report }) => (report === null ? "" : riskListNote(report)));
+  const note = useSession(({ design, report }) => (report === null ? "" : riskListNote(design, report)));
   const [search, setSearch] = useState("");
   useEffect(() => {
     const ui = uiStore(session);

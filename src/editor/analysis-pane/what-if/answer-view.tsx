@@ -41,6 +41,7 @@ export function AnswerView({ question }: { readonly question: WhatIfQuestion }):
       />
       {answer === null || status === "failed" ? null : (
         <div className={styles["answer"]} inert={current === null}>
+          {answer.premise && <PaneNote>{isolateRtl(answer.premise)}</PaneNote>}
           <FixedPair before={beforeFix} after={answer} />
           <BlockView blocks={answerTable(answer)} />
           <ImpactChart answer={answer} />

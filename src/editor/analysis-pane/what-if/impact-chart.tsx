@@ -5,7 +5,7 @@ import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format
 import { dayMs, hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 
-type Metric = "backlog" | "failedPerSecond";
+type Metric = "backlog" | "allFailedPerSecond";
 
 /** Returns the values just before and after a time. They differ at a step, which has two points at the same time. */
 function valuesAt({ timeline }: TimedImpact, metric: Metric, atMs: number): readonly number[] {
@@ -21,7 +21,7 @@ function valuesAt({ timeline }: TimedImpact, metric: Metric, atMs: number): read
 export function ImpactChart({ answer }: { readonly answer: WhatIfAnswer }): ReactNode {
   const { impact, impactWithFixes } = answer;
   if (impact === undefined || Math.max(impact.peakBacklog, impact.failedRequests) < 1) return null;
-  const metric = impact.peakBacklog >= 1 ? "backlog" : "failedPerSecond";
+  const metric = impact.peakBacklog >= 1 ? "backlog" : "allFailedPerSecond";
   const title = metric === "backlog" ? "Backlog" : "Failed requests";
   const impacts = impactWithFixes === undefined ? [impact] : [impact, impactWithFixes];
   const times = unique(impacts.flatMap(({ timeline }) => timeline.map(({ atMs }) => atMs))).toSorted((a, b) => a - b);

@@ -164,12 +164,12 @@ function isFolded({ verdict, loss }: Consequence): boolean {
   return verdict === "fine" && (loss.zoneLosses ?? []).length === 0;
 }
 
-function summarizeOutages(design: Design, { alreadyDown, isRelieved, load, leftOut, overBudget = 0 }: WhatIf): string {
+function summarizeOutages(design: Design, { alreadyDown, relieved, load, leftOut, overBudget = 0 }: WhatIf): string {
   const skipped = leftOut + overBudget;
   const down = alreadyDown.map((id) => journeyName(design, id)).join(", ");
   const sentences = [
     `Choose what fails. Failures are ranked by the requests that they affect at ${formatMultiple(load)} peak load.`,
-    isRelieved === true && asIfFixedNote,
+    asIfFixedNote(design, relieved),
     down !== "" && `Down even without an outage, and so not checked: ${down}.`,
     skipped > 0 && `Outages not analyzed: ${formatCount(skipped)}.`,
   ];

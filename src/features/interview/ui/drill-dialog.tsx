@@ -52,7 +52,7 @@ export function DrillDialog({ view }: { readonly view: DrillView }) {
           options={pages}
           onChange={(page) => onViewChange({ ...view, page })}
         />
-        {whatIf?.isRelieved && <p className={styles["note"]}>{asIfFixedNote}</p>}
+        {whatIf?.relieved && <p className={styles["note"]}>{asIfFixedNote(design, whatIf.relieved)}</p>}
         {context === null || whatIf === null || !isComplete ? (
           <AnalysisProgress />
         ) : (

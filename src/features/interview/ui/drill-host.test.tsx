@@ -30,9 +30,9 @@ test("the failure drill shows the computed answer, accepts the user's own, and h
   await click("radio", "Practice", drill);
   expect(await find("heading", /^Region eu-west fails at 2\sPM/, drill)).toBeVisible();
   await fill("Impact: your answer", "No link works.");
-  expect(drill).not.toHaveTextContent("Follow a link is down");
+  expect(drill).not.toHaveTextContent("All requests fail");
   await click("button", "Show computed answer", drill);
-  await expectText(drill, "Follow a link is down");
+  await expectText(drill, "All requests fail");
   await click("button", "Next question", drill);
   expect(await find("heading", /^All of Links DB fails/, drill)).toBeVisible();
   expect(await find("textbox", "Acknowledge: your answer")).toHaveFocus();

@@ -3,9 +3,11 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityCaveat, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
+import { describeTransition } from "#src/core/what-if/describe-journey-impact.ts";
 import { describeDetection } from "#src/core/what-if/drill/describe-detection.ts";
 import { formatFailureFrequency } from "#src/core/what-if/drill/describe-failure.ts";
 import { listResponses } from "#src/core/what-if/drill/describe-response.ts";
@@ -20,6 +22,7 @@ import {
   formatOutageName,
   formatWhatIfHeadline,
   likelyOutages,
+  outageLevelOf,
 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
@@ -36,19 +39,15 @@ const maxNames = 12;
 export function availabilitySection(context: ReportContext): Blocks {
   const { design, report, whatIf } = context;
   if (report.journeys.length === 0) return [];
-  const userVisible =
-    whatIf === null
-      ? []
-      : rankOutages(design, whatIf).filter(
-          ({ consequence: { loss, verdict, saturated } }) =>
-            verdict !== "fine" && (loss.isLeast || saturated.length > 0),
-        );
-  const harmless = whatIf === null ? [] : likelyOutages(whatIf).filter(({ verdict }) => verdict === "fine");
-  const remainingCount = userVisible.length - maxRows;
+  const userVisible = (whatIf === null ? [] : rankOutages(design, whatIf))
+    .filter(({ consequence }) => outageLevelOf(consequence) !== "fine")
+    .filter(({ consequence: { loss, saturated } }) => loss.isLeast || saturated.length > 0);
+  const harmless = whatIf === null ? [] : likelyOutages(whatIf).filter((each) => outageLevelOf(each) === "fine");
+  const rest = userVisible.slice(maxRows).map(({ consequence }) => formatOutageName(design, consequence.loss));
   return [
     heading(2, "Availability"),
     ...text(headline(context)),
-    ...text(report.nodes.some(isOverloaded) ? asIfFixedNote : ""),
+    ...text(asIfFixedNote(design, overloadedIds(report.nodes))),
     ...(whatIf !== null && whatIf.alreadyDown.length + whatIf.leftOut + (whatIf.overBudget ?? 0) > 0
       ? text(`${formatWhatIfHeadline(whatIf)}.`)
       : []),
@@ -59,7 +58,7 @@ export function availabilitySection(context: ReportContext): Blocks {
         return facts === null ? [] : [failureRow(facts, similar)];
       }),
     ),
-    ...(remainingCount > 0 ? text(`The appendix lists ${remainingCount} more with lower impact.`) : []),
+    ...(rest.length > 0 ? text(`The appendix also covers ${formatShortList(rest)}.`) : []),
     ...text(describeHarmlessFailures(design, harmless)),
   ];
 }
@@ -100,7 +99,8 @@ function describeImpact(design: Design, consequence: Consequence): string {
     ...describeBacklogs(design, consequence),
     ...describeFallbacks(design, consequence),
   ];
-  return `All requests succeed. ${other}`.trim();
+  const [errors = "All requests succeed."] = describeTransition(design, consequence);
+  return `${errors} ${other}`.trim();
 }
 
 function headline({ design, report }: ReportContext): string {
@@ -112,9 +112,8 @@ function headline({ design, report }: ReportContext): string {
 
 function failureRow(facts: OutageFacts, similar: readonly Consequence[]): readonly string[] {
   const { design, consequence } = facts;
-  const { interruption, loss, aftermath, journeys, backlogs } = consequence;
-  const endsWithFailover = interruption !== null && journeys.length + backlogs.length === 0;
-  const outageMs = endsWithFailover ? interruption.lastsMs : loss.repairMs;
+  const { transition: brief = consequence.interruption, loss, aftermath, journeys, backlogs } = consequence;
+  const outageMs = brief !== null && journeys.length + backlogs.length === 0 ? brief.lastsMs : loss.repairMs;
   const afterMs = aftermath === null ? 0 : aftermath.lastsMs;
   const lastsMs = outageMs === null || afterMs === null ? null : outageMs + afterMs;
   const answers = userDrillAnswers(design, consequence);

@@ -1,10 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { describeConsequence, formatOutageName } from "#src/core/what-if/format-what-if.ts";
-import { type Blocks, heading, list, strong, titledList } from "../document.ts";
+import { describeConsequence, formatOutageName, outageLevelOf } from "#src/core/what-if/format-what-if.ts";
+import { type Blocks, heading, list, strong, text, titledList } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 import { removalList } from "../tables/outage-table.ts";
 
@@ -20,12 +21,13 @@ export function failureAppendix(context: ReportContext): Blocks {
   if (whatIf === null) return [];
   const userVisible = rankOutages(design, whatIf)
     .map(({ consequence }) => consequence)
-    .filter(({ verdict }) => verdict !== "fine");
+    .filter((each) => outageLevelOf(each) !== "fine");
   const worst = userVisible.slice(0, maxDrills);
   const answered = whatIf.consequences.filter(
     (consequence) => !worst.includes(consequence) && hasKeys(userDrillAnswers(design, consequence)),
   );
   return [
+    ...text(asIfFixedNote(design, whatIf.relieved)),
     ...[...worst, ...answered].flatMap((consequence) => drillBlocks(context, buildDrill(context, consequence))),
     ...titledList(
       "Impact of each failure",

@@ -12,7 +12,7 @@ const severityTones = { critical: "missed", high: "missed", medium: "near", low:
 
 /** Lists the most severe open risks. If a top action addresses a risk, the row refers to that action. */
 export function riskSection(
-  { report, actions = [] }: Pick<ReportContext, "report" | "actions">,
+  { design, report, actions = [] }: Pick<ReportContext, "design" | "report" | "actions">,
   limit: RowLimit,
 ): Blocks {
   const risks = listedRisks(report.risks);
@@ -34,6 +34,7 @@ export function riskSection(
   };
   return [
     heading(2, "Risks"),
+    ...caption(riskListNote(design, report)),
     ...sizedTable(
       [
         ["Severity", 46],
@@ -46,7 +47,6 @@ export function riskSection(
         remedyOf(risk),
       ]),
     ),
-    ...caption(riskListNote(report)),
     ...caption(
       shown.length === candidates.length
         ? ""

@@ -1,3 +1,5 @@
+import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { questionOf, questionTitle, reportedQuestions, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
@@ -42,12 +44,14 @@ export function savedQuestionSection(context: ReportContext, limit: RowLimit, ta
     ]);
   const omitted = namesFrom(answered.length);
   const source = answers?.size === scenarios.length ? "the full report" : '"plimsoll what-if --question"';
+  const isRelieved = answered.some(({ answer }) => answer.ok && answer.value.premise);
   return [
     heading(2, "What-if questions"),
+    ...text(isRelieved ? asIfFixedNote(design, overloadedIds(context.report.nodes), "Answers about outages") : ""),
     ...detailed.flatMap(({ id, name, note, answer }) => [
       heading(3, name, `question-${id}`),
       ...caption(note),
-      ...(isFull ? answerBlocks(answer) : briefAnswer(answer, limit)),
+      ...(isFull ? answerBlocks(answer, "") : briefAnswer(answer, limit)),
     ]),
     ...sizedTable(
       [

@@ -195,7 +195,8 @@ function instanceFailureAt(
   const boundedLags = lags.filter((lag) => lag !== null);
   if (boundedLags.length === 0) return { ...recovery, lossMs: null, lostWrites: null };
   const lossMs = Math.min(...boundedLags);
-  return { ...recovery, lossMs, lostWrites: (writesPerSecond * lossMs) / 1000 };
+  const { partitions = 1 } = node.kind.reliability(node.rawSettings);
+  return { ...recovery, lossMs, lostWrites: (writesPerSecond * lossMs) / partitions / 1000 };
 }
 
 /** Returns a standby's p99 lag: half a round trip plus the time that the primary takes for a write. */
