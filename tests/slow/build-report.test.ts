@@ -157,9 +157,9 @@ describe("the report's first page", () => {
     expect(strict).not.toContain("misses its p99 latency SLO");
   });
 
-  test("doesn't fail a design that's overloaded only at an assumed capacity", () => {
+  test("fails a design that's overloaded at an assumed capacity, and names the assumption", () => {
     expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toMatch(
-      /\*\*AT RISK: .* is overloaded[.,].*\*\* Its capacity is an assumption/,
+      /\*\*FAIL: .* is overloaded[.,].*\*\* Its capacity is an assumption/,
     );
   });
 
@@ -299,3 +299,7 @@ test.each(sampleOf(templates, 3).map(({ id }) => id))(
     expect(markdown).not.toMatch(/undefined|NaN|Infinity|\[object/);
   },
 );
+
+test("a database's cost driver includes its primary and its replicas", () => {
+  expect(reportFor(sketch("users 100/s -> api -> postgres 2 replicas"))).toMatch(/managed databases: 3 × 8 vCPU/);
+});

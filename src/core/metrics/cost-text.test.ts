@@ -30,31 +30,37 @@ test("costs by resource add up to the total, including the costs that the user e
   expect(costs.reduce((sum, { monthlyCost }) => sum + monthlyCost, 0)).toBeCloseTo(report.cost.monthlyTotal ?? 0, 6);
 });
 
-test("the cost of doubling the load is the difference between the unrounded totals", () => {
-  const cost = { digits: 2, monthlyTotal: 2939, doubledMonthlyTotal: 3079 };
-  expect(doubledCostTile({ cost, verdict: { overloaded: false } } as AnalysisReport).detail).toBe(
-    "$140 more per month",
-  );
+function analyze(text: string) {
+  const design = sketchFrom(text);
+  const analysis = prepareAnalysis(design, catalog);
+  return { design, report: reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1) };
+}
+
+test("the cost of doubling the load is the difference between the unrounded totals, and the only amount", () => {
+  const cost = { digits: 2, monthlyTotal: 11_239, doubledMonthlyTotal: 11_379, catchUpMonthlyCost: 70 };
+  const tile = doubledCostTile(sketchFrom("api"), { cost } as AnalysisReport);
+  expect(new Set(JSON.stringify(tile).match(/\$[\d,]+/g))).toEqual(new Set(["$140"]));
 });
 
 test.each([
-  [10, "At 2× traffic", false],
-  [500, "Resized for 2× traffic", true],
-])("the cost at twice %i req/s says whether it includes fixing an overload", (rate, label, isOverloaded) => {
-  const analysis = prepareAnalysis(sketchFrom(`users ${rate}/s -> api x1 (capacity 100/s)`), catalog);
-  const tile = doubledCostTile(reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1));
-  expect([tile.label, tile.detail.includes("today's overload")]).toEqual([label, isOverloaded]);
+  [100, undefined],
+  [3000, "Excludes resizing Orders DB"],
+  [12_000, "Excludes resizing Orders DB"],
+])("the cost at twice %i req/s names a database that would be too small", (rate, exclusion) => {
+  const { design, report } = analyze(`users ${rate}/s -> api x1 -> orders db`);
+  expect(doubledCostTile(design, report).exclusion).toBe(exclusion);
+});
+
+test("a journey that only reads from replicas also pays for their primary", () => {
+  const { cost, journeys } = analyze("users reads 100/s -> api -> postgres 2 replicas").report;
+  expect(cost.idleMonthlyCost).toBeUndefined();
+  expect(journeys[0]?.monthlyCost).toBeCloseTo(Number(cost.monthlyTotal));
 });
 
 test("the cost at twice the load separates the instances that an overload already needs", () => {
-  const costOf = (instances: number) => {
-    const analysis = prepareAnalysis(sketchFrom(`users 700/s -> api x${instances} (capacity 100/s)`), catalog);
-    return reportAt(analysis.ok ? analysis.value : expect.unreachable(), 1);
-  };
+  const costOf = (instances: number) => analyze(`users 700/s -> api x${instances} (capacity 100/s)`).report;
   const [overloaded, sized] = [costOf(1), costOf(10)];
   expect(overloaded.cost.catchUpMonthlyCost).toBeCloseTo(
     Number(sized.cost.monthlyTotal) - Number(overloaded.cost.monthlyTotal),
   );
-  expect(doubledCostTile(overloaded).detail).toContain("today's overload needs $");
-  expect(doubledCostTile(sized).detail).not.toContain("overload");
 });

@@ -12,6 +12,7 @@ import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collec
 import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { estimateDigits, formatExactMoney, roundedExcess } from "#src/core/util/precision.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costLineTitle, costOwnerName, formatCostProduct } from "./definitions/cost-metrics.ts";
 
@@ -69,10 +70,13 @@ export function costsByResource({ cost }: { readonly cost: Pick<CostReport, "lin
 export function formatCombinedProduct(lines: readonly CostLine[]): string | null {
   const [first] = lines;
   if (first?.price == null || lines.some(({ price }) => price !== first.price)) return null;
-  const { factors: _, ...line } = first;
-  return formatCostProduct(
-    lines.length === 1 ? first : { ...line, quantity: sumBy(lines, ({ quantity }) => quantity ?? 0) },
+  const { factors: [count, ...size] = [], ...line } = first;
+  const isSameSize = lines.every(
+    ({ factors }) => factors?.[0]?.name === count?.name && sameJson(factors?.slice(1), size),
   );
+  const value = sumBy(lines, ({ factors }) => factors?.[0]?.value ?? 0);
+  const quantity = sumBy(lines, (each) => each.quantity ?? 0);
+  return formatCostProduct({ ...line, quantity, ...(isSameSize && { factors: [{ ...count, value }, ...size] }) });
 }
 
 /** Formats a total of a plan or of one of its steps. */

@@ -1,6 +1,9 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { formatMoney, NO_VALUE } from "#src/core/util/format.ts";
-import { formatCostDelta, formatCostPair } from "#src/core/util/precision.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
 import type { MetricReference } from "./definitions/explain-metric.ts";
 
 /** One of the four key metrics at the top of the analysis pane. */
@@ -42,24 +45,22 @@ export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
   return { value, unit };
 }
 
-/** Returns the tile for the monthly cost at twice the report's load. */
-export function doubledCostTile({ cost, verdict }: AnalysisReport): MetricTile {
-  const { monthlyTotal, doubledMonthlyTotal, catchUpMonthlyCost } = cost;
-  const label = verdict.overloaded ? "Resized for 2× traffic" : "At 2× traffic";
+/** Returns the tile for the cost that twice the load adds. A second rounded total would hide a small increase. */
+export function doubledCostTile(design: Design, { cost }: AnalysisReport): MetricTile {
+  const { monthlyTotal, doubledMonthlyTotal, doubledExcludes } = cost;
+  const label = "At 2× traffic";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
-  const { before, after, difference } = formatCostPair(monthlyTotal, doubledMonthlyTotal, cost.digits);
-  // A small difference needs more digits than the tile of today's cost shows.
-  const base = before === formatMoney(monthlyTotal, cost) ? "" : ` than ${before}`;
-  const catchUp =
-    catchUpMonthlyCost >= 1 ? `, of which today's overload needs ${formatCostDelta(catchUpMonthlyCost)}` : "";
+  const added = formatCostDelta(doubledMonthlyTotal - monthlyTotal);
+  const names = doubledExcludes && formatNameList(nodeNames(design, doubledExcludes));
+  const caveat = names ? ` That excludes resizing ${names}, which can't scale out.` : "";
   return {
     label,
-    value: after,
-    unit: "",
+    value: `+${added}`,
+    unit: "per month",
+    ...(names && { exclusion: `Excludes resizing ${names}` }),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: difference === null ? "Same cost" : `${difference} per month${base}${catchUp}`,
-    description:
-      "Includes the usage, data growth, and instances that twice the load needs. Components that can't scale out keep their size.",
+    detail: "On top of the monthly cost",
+    description: `Doubling the load adds ${added}/month for usage and instances.${caveat}`,
   };
 }

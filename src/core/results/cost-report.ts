@@ -19,7 +19,9 @@ export interface CostReport {
   readonly peakFactor: number;
   /** Cost at twice the load, with enough instances to meet the utilization target. */
   readonly doubledMonthlyTotal: number | null;
-  /** The part of the increase that only brings today's load within the target. 0 without an overload. */
+  /** The components that exceed the target at twice the load and can't scale out. That total keeps their size. */
+  readonly doubledExcludes?: readonly string[];
+  /** The part of the increase that today's overload needs. Only for JSON, because a fix has its own price. */
   readonly catchUpMonthlyCost: number;
   /** The part that no journey uses, such as a standby region. With the journeys' costs, it adds up to the total. */
   readonly idleMonthlyCost?: number;

@@ -18,7 +18,6 @@ import {
   inSentence,
 } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { formatCostPair } from "#src/core/util/precision.ts";
 import { setInDesign } from "./assumptions.ts";
 import type { Assumption, ExplanationContext } from "./explanation.ts";
 import { type MetricDefinition, metricsOf } from "./metric-definition.ts";
@@ -35,10 +34,6 @@ export function costOwnerName(design: Design, { id, of }: Pick<CostLine, "id" | 
 }
 
 type Costs = AnalysisReport["cost"];
-
-function formatDoubledCost({ monthlyTotal, doubledMonthlyTotal, digits }: Costs): string {
-  return formatCostPair(monthlyTotal, doubledMonthlyTotal, digits).after;
-}
 
 /** Itemizes a cost with the arithmetic and unit price of each line. */
 function itemized<Row>(linesOf: (row: Row, report: AnalysisReport) => readonly CostLine[]) {
@@ -78,7 +73,7 @@ export const costMetrics = metricsOf<Costs>()({
   doubledMonthlyTotal: {
     title: "monthly cost at twice the load",
     unit: "money",
-    replacement: formatDoubledCost,
+    replacement: (cost) => formatMoney(cost.doubledMonthlyTotal, cost),
     formula:
       "2 × usage + capacity, with enough instances to keep every component at or below 70% utilization at twice the load",
     substituted: ({ doubledMonthlyTotal, monthlyTotal }) =>
@@ -86,12 +81,6 @@ export const costMetrics = metricsOf<Costs>()({
     ...topItems,
     // The lines are at today's load.
     breakdown: () => [],
-  },
-  catchUpMonthlyCost: {
-    title: "extra monthly cost of the instances that today's load needs",
-    unit: "money",
-    formula: "The cost with enough instances to keep every component at or below 70% utilization − the monthly cost",
-    exactness: quantityTimesPrice,
   },
 });
 

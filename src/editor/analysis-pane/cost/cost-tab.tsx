@@ -77,7 +77,7 @@ function Total({ design, report }: ReportViewProps) {
     <div className={styles["total"]}>
       <TileGrid aria-label="Total cost">
         <Tile tile={withLikelyRanges(headlineTiles(design, report, null), design, report, likely).cost} page="prices" />
-        <Tile tile={doubledCostTile(report)} page="prices" />
+        <Tile tile={doubledCostTile(design, report)} page="prices" />
       </TileGrid>
       <PaneNote>
         {monthlyByUse === 0 ? (

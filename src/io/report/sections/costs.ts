@@ -7,13 +7,14 @@ import {
   describeCostBasis,
   describeMissingCosts,
   formatBudgetStatus,
+  formatCombinedProduct,
   formatCostExclusions,
 } from "#src/core/metrics/cost-text.ts";
 import { formatCostProduct, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { descending, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
+import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { formatCostPair } from "#src/core/util/precision.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable, text, titledList } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import { fontSizes } from "../page-layout.ts";
@@ -28,14 +29,11 @@ const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(
  */
 function costGroups({ design, report }: Pick<ReportContext, "design" | "report">) {
   const rows = costsByElement(design, report).map(({ id, name, monthlyCost, lines }) => {
-    const main = lines.find((line) => line.resource !== null && (line.monthlyCost ?? 0) >= monthlyCost / 2);
     const mostly = costsByResource({ cost: { lines } }).find(
       (each) => each.resource !== null && each.monthlyCost > monthlyCost / 2,
     );
-    const driver = joinNonEmpty(
-      [inSentence(mostly?.title ?? ""), main && `${formatCostProduct(main)} (${formatPriceStatus([main])})`],
-      ": ",
-    );
+    const product = mostly && (formatCombinedProduct(mostly.lines) ?? mostly.lines.map(formatCostProduct).join(" + "));
+    const driver = mostly ? `${inSentence(mostly.title)}: ${product} (${formatPriceStatus(mostly.lines)})` : "";
     return { id, name, kind: design.nodes.get(id)?.kind, monthlyCost, driver };
   });
   return groupIdenticalNodes(rows)
@@ -111,16 +109,11 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
 
 /** Shows the cost of each journey and of twice the load, and what the total excludes. */
 export function journeyCostSection({ design, report }: ReportContext): Blocks {
-  const { monthlyTotal, doubledMonthlyTotal } = report.cost;
+  const { monthlyTotal } = report.cost;
   if (monthlyTotal === null || monthlyTotal === 0) return [];
-  const doubled = formatCostPair(monthlyTotal, doubledMonthlyTotal, report.cost.digits);
   return [
     heading(2, "Cost by journey"),
-    ...text(
-      doubled.difference === null
-        ? "Doubling the load costs nothing extra, because the instances have enough headroom."
-        : `Doubling the load costs ${doubled.after}/month, including the extra instances.`,
-    ),
+    ...text(doubledCostTile(design, report).description ?? ""),
     ...journeyCostTable({ design, report }),
     ...titledList("Excluded from the total", describeMissingCosts(design, report)),
   ];

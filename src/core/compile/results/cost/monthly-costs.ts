@@ -6,14 +6,15 @@ import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts"
 import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Demand, StationDemand } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { countAtTarget, exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import { componentState } from "#src/core/results/component-state.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { Improvement } from "../availability/outage-reports.ts";
 import { doubledGrowth, growthReport } from "../data/growth-report.ts";
 import { costDigitsOf } from "../display-digits.ts";
@@ -79,6 +80,11 @@ export function costsAt(
     }
     return sumCosts(resized.map(createVolumePricer(prices, resized))) ?? 0;
   };
+  const doubledExcludes = compiled.resolved.nodes
+    .filter(
+      (node) => !canGrow(node) && exceedsTarget(2 * (serverDemandOf(compiled, demand, node.index)?.utilization ?? 0)),
+    )
+    .map(({ node }) => node.id);
   const { byJourney, idle } = journeyCosts(compiled, demand, visits, nodeItems, edgeItems);
 
   return {
@@ -91,6 +97,7 @@ export function costsAt(
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,
       doubledMonthlyTotal: monthlyTotal === null ? null : resizedTotal(2, doubledGrowth(growth)),
+      ...(doubledExcludes.length > 0 && { doubledExcludes }),
       catchUpMonthlyCost: demand.stations.some((station) => componentState(station) === "overloaded")
         ? resizedTotal(1, growth) - (monthlyTotal ?? 0)
         : 0,
@@ -122,6 +129,9 @@ export function costsAt(
   };
 }
 
+const canGrow = ({ kind, quotas = [] }: ResolvedNode): boolean =>
+  kind.fixedInstances === undefined || quotas.length > 0;
+
 /** Returns the monthly usage at a multiple of the traffic, with enough instances to stay within the utilization target. */
 function resizedUsage(
   node: ResolvedNode,
@@ -133,12 +143,11 @@ function resizedUsage(
   const { utilization: busy = 0, demandPerSecond = 0 } = station ?? {};
   const quotas = (node.quotas ?? []).map((quota) => quotaUtilization(quota, demandPerSecond, busy));
   const needed = instances && countAtTarget(multiple * Math.max(busy, ...quotas) * instances);
-  const canGrow = node.kind.fixedInstances === undefined || quotas.length > 0;
   const isScaling = node.serving?.autoscaling !== undefined;
   const scaled = instancesPaidFor(node, (multiple * month.busySeconds) / secondsPerMonth);
   return {
     ...month,
-    instances: isScaling ? scaled : canGrow ? Math.max(month.instances, needed) : month.instances,
+    instances: isScaling ? scaled : canGrow(node) ? Math.max(month.instances, needed) : month.instances,
     reads: multiple * month.reads,
     writes: multiple * month.writes,
     bytes: month.bytes === null ? null : multiple * month.bytes,
@@ -156,7 +165,7 @@ const paidByWrites: ReadonlySet<PricedResource | null> = new Set(["table-write",
  * @param visits Request rates by node index.
  */
 function journeyCosts(
-  { model, callsOfEdge }: CompiledDesign,
+  { model, callsOfEdge, resolved }: CompiledDesign,
   demand: Demand,
   visits: readonly JourneyRates[],
   nodeItems: readonly (readonly CostLine[])[],
@@ -180,9 +189,14 @@ function journeyCosts(
     }
   }
 
-  nodeItems.forEach((items, node) => {
-    allocate(items, visits[node] ?? []);
-  });
+  // A primary and its replicas are one component, so it isn't idle if either has traffic.
+  for (const members of groupBy(resolved.nodes, ({ node }) => ownerId(node.id)).values()) {
+    const shared = members.flatMap(({ index }) => visits[index] ?? []);
+    for (const { index } of members) {
+      const own = visits[index] ?? [];
+      allocate(nodeItems[index] ?? [], own.some(({ perSecond }) => perSecond > 0) ? own : shared);
+    }
+  }
   edgeItems.forEach((items, edge) => {
     if (items.length === 0) return;
     const rates: JourneyRates = [];

@@ -88,11 +88,10 @@ export const doubleLoadCostProbe: Probe = {
         ? "The cost less than doubles because some components already have headroom."
         : "There's little headroom, so cost grows with load.";
     return {
-      text: `Your design costs ${formatMoney(analyzed.report.cost.monthlyTotal, analyzed.report.cost)}/month at list prices. What does it cost at 2× the load, with every component below the utilization target?`,
+      text: `Your design costs ${formatMoney(analyzed.report.cost.monthlyTotal, analyzed.report.cost)}/month at list prices. What does it cost at 2× the load, with every component that can scale out below the utilization target?`,
       weight: 0.25,
       answer: { type: "number", value: doubled, unit: "dollars", factor: 1.5 },
-      worked:
-        doubled < now * 1.01 ? "The same as now. You already pay for enough headroom to double the load." : explanation,
+      worked: doubled < now * 1.01 ? "The same as now. Those components already have enough headroom." : explanation,
     };
   },
 };
