@@ -36,7 +36,7 @@ test("the summary, --all, and --json give the same answer and fixes", async () =
   const sketch = "users 12k/s -> lb -> api -> Orders DB";
   const { answer } = JSON.parse(await run(sketch, { json: true }));
   expect(answer.text).toMatch(/^Orders DB is overloaded\. It gets 12,000 req\/s/);
-  expect(answer.fixes[0]).toMatch(/% utilization, \+\$/);
+  expect(answer.fixes[0]).toMatch(/% utilization for .+, \+\$/);
   for (const all of [false, true]) {
     const output = (await run(sketch, { all })).replace(/\s+/g, " ");
     for (const text of [answer.text, ...answer.fixes]) expect(output).toContain(text);

@@ -80,8 +80,8 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await expect(answer(page)).toContainText(/Redirect API is overloaded, so .+ SLOs?\./);
     await expect(metricTile(page, "Failed requests")).toContainText(/[1-9][\d.]*%/);
     await openSection(page, "Utilization by component");
-    const scaleButton = capacityRow(page, "Redirect API").getByRole("button", {
-      name: /^Scale Redirect API to \d+ instances/,
+    const scaleButton = page.getByRole("tabpanel", { name: "Performance" }).getByRole("button", {
+      name: /^Apply: Run \d+\sinstances of Redirect API/,
     });
     const suggestedCount = Number(/\d+/.exec((await scaleButton.getAttribute("aria-label")) ?? "")?.[0]);
     expect(suggestedCount).toBeGreaterThan(4);
@@ -89,7 +89,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await expect(scaleButton).toHaveCount(0);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`, ${suggestedCount} × c7g`));
     await page.keyboard.press("Control+Z");
-    await expect(scaleButton).toBeVisible();
+    await expect(componentNode(page, "Redirect API")).not.toHaveAccessibleName(new RegExp(`, ${suggestedCount} × c7g`));
   });
 });
 

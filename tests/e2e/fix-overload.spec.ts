@@ -27,7 +27,7 @@ async function applyEachFix(page: Page, input: Input) {
     await expect(answer(page)).toContainText(`${database} is overloaded.`);
     await expect(fixes).toHaveCount(3);
     const load = (await loadRate(page)).toLocaleString("en-US");
-    const promised = await numberIn(fixes.nth(index).getByText(/% utilization, \+\$/));
+    const promised = await numberIn(fixes.nth(index).getByText(/% utilization for Relational database, \+\$/));
     await input.activate(fixes.nth(index).getByRole("button", { name: /^Apply/ }));
     await expect(answer(page)).toContainText(`Handles ${load}`);
     await expect.poll(() => utilization(page, database)).toBe(promised);

@@ -72,7 +72,7 @@ describe("the lead fixes", () => {
     const state = solveText("users 540/s -> api x2 (capacityPerSecond: 300)");
     expect(leadFixes(state)).toEqual([]);
     const [fix] = componentFixes(state, "api");
-    expect(fix && plain(`${fix.title}: ${fix.outcome}`)).toBe("Run 3 instances of API: 60% utilization");
+    expect(fix && plain(`${fix.title}: ${fix.outcome}`)).toBe("Run 3 instances of API: 60% utilization for API");
   });
 
   test("offer three alternatives for reads, cheapest first", () => {
@@ -80,7 +80,7 @@ describe("the lead fixes", () => {
     expect(fixes).toHaveLength(3);
     expect(fixes[0]?.title).toBe("Add a cache in front of Database");
     // A hit ratio of 80% leaves 2,400 of 5,600 req/s.
-    expect(fixes.map(describeLeadFix)[0]).toMatch(/^43% utilization, \+\$\d+\/month$/);
+    expect(fixes.map(describeLeadFix)[0]).toMatch(/^43% utilization for Database, \+\$\d+\/month$/);
   });
 
   test("offer no cache or read replica for writes", () => {

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import {
@@ -78,7 +79,7 @@ function capacityChange(design: Design, risks: readonly Risk[], { before, after 
   }
   for (const id of risks.flatMap(({ nodes }) => nodes)) {
     const [old = 0, next = 0] = [before, after].map(({ nodes }) => itemById(nodes, id)?.demandUtilization);
-    if (old > next * minFactor)
+    if (old > next * minFactor && (isAboutLoad || exceedsTarget(old)))
       return `Utilization of ${nodeName(design, id)} falls from ${formatUtilization(old)} to ${formatUtilization(next)}`;
   }
   return null;

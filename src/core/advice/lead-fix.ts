@@ -1,34 +1,35 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { keepLoad } from "#src/core/editing/keep-load.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatCostDelta } from "#src/core/util/precision.ts";
+import type { FixPrice } from "./added-cost.ts";
 
 /** One way to end the problem that the lead sentence names. The fixes of a design are alternatives. */
-export interface LeadFix {
+export interface LeadFix extends FixPrice {
   readonly title: string;
-  /** The solved result, without a final period: "60% utilization". */
+  /** The solved result, without a final period: "60% utilization for API". */
   readonly outcome: string;
   /** Sentences about the other changes that it includes, and the problems that it leaves. Can be empty. */
   readonly note: string;
   /** Sentences about its drawbacks and assumptions. Can be empty. */
   readonly tradeOff: string;
-  /** The change in US dollars per month. Null if it has no price. */
-  readonly monthlyCost: number | null;
   /** Empty for advice that no edit can express, such as faster code. */
   readonly edits: readonly DesignEdit[];
 }
 
 /** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */
-export function formatActionCost({ monthlyCost }: Pick<LeadFix, "monthlyCost">): string {
+export function formatActionCost({ monthlyCost, unpriced = [] }: FixPrice): string {
   if (monthlyCost === null) return "Not priced";
   if (Math.abs(monthlyCost) < 0.5) return "No added cost";
-  return `${monthlyCost > 0 ? "+" : "Saves "}${formatCostDelta(monthlyCost)}/month`;
+  const exclusion = unpriced.length === 0 ? "" : ` (${formatNameList(unpriced)} not priced)`;
+  return `${monthlyCost > 0 ? "+" : "Saves "}${formatCostDelta(monthlyCost)}/month${exclusion}`;
 }
 
-/** Example: "60% utilization, +$70/month". */
+/** Example: "60% utilization for API, +$70/month". */
 export function describeLeadFix(fix: LeadFix): string {
   return fix.edits.length === 0 ? fix.outcome : `${fix.outcome}, ${inSentence(formatActionCost(fix))}`;
 }

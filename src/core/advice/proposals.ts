@@ -32,6 +32,8 @@ export interface Proposal {
   readonly topic: string;
   readonly edits: readonly DesignEdit[];
   readonly risks: readonly Risk[];
+  /** The note of a lead fix, which already has the warnings about saved questions. */
+  readonly note?: string;
 }
 
 /** One more instance or standby is worth proposing only if it saves this much of the downtime. */
@@ -157,7 +159,7 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
   });
 }
 
-function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {
+export function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {
   const settings = Object.values({ ...nodeSettings, ...edgeSettings }).flatMap((values) =>
     Object.keys(values).map((key) => (key === "minInstances" ? "instances" : key)),
   );

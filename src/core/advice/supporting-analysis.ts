@@ -12,8 +12,9 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import type { TopAction } from "./action-steps.ts";
 import { type OfferedFixes, offeredFixes } from "./offered-fixes.ts";
-import { type TopAction, topActions } from "./top-actions.ts";
+import { topActions } from "./top-actions.ts";
 
 /** The slow analyses that a report adds to the verdict. */
 export interface SupportingAnalysis {

@@ -6,8 +6,11 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { describeActionLimit, type TopAction } from "./action-steps.ts";
+import { describeBenefit } from "./describe-benefit.ts";
 import { formatActionCost } from "./lead-fix.ts";
-import { describeActionLimit, type TopAction, topActions } from "./top-actions.ts";
+import { componentFixes, leadFixes } from "./lead-fixes.ts";
+import { topActions } from "./top-actions.ts";
 
 type Nodes = Readonly<Record<string, readonly [kind: string, settings?: object]>>;
 
@@ -162,4 +165,32 @@ test("ranks the main cause of downtime, with a method, above a fix that saves fa
 test("names each provider that gets a fallback", () => {
   const design = sketchFrom("users 10/s 99.9% availability -> api x3 -> Maps (external) 99%, Rates (external) 99%");
   expect(topActions(stateOf(design))[0]?.title).toBe("Add a fallback provider for Maps and Rates");
+});
+
+test("the report and each overloaded component offer the lead fix first, and only once", () => {
+  const state = stateOf(sketchFrom("users 12k/s -> api x1 -> orders db"));
+  const { title, edits, monthlyCost } = leadFixes(state)[0] ?? expect.unreachable();
+  for (const [first, ...others] of [
+    topActions(state),
+    componentFixes(state, "api"),
+    componentFixes(state, "orders-db"),
+  ]) {
+    expect(first).toMatchObject({ title, edits, monthlyCost });
+    expect(others.map((other) => other.edits)).not.toContainEqual(edits);
+  }
+});
+
+test("the price of a combined fix names the component that has no price", () => {
+  const state = stateOf(sketchFrom("users 3k/s -> api x1; ops writes 80/s -> queue -> worker -> twilio quota 50/s"));
+  for (const fixes of [leadFixes(state), topActions(state)])
+    expect(fixes.map(formatActionCost)[0]).toMatch(/^\+\$\d+\/month \(Twilio not priced\)$/);
+});
+
+test("the benefit of redundancy is less downtime, even if another component is overloaded", () => {
+  const stateWith = (count: number) =>
+    stateOf(sketchFrom(`users 100/s -> api x${count}; staff 9k/s -> admin service x2`));
+  const { design, report: before } = stateWith(1);
+  const risks = before.risks.filter(({ nodes, title }) => nodes[0] === "api" && title.includes("outage"));
+  expect(risks).toHaveLength(1);
+  expect(describeBenefit(design, risks, { before, after: stateWith(2).report })).toMatch(/^Downtime/);
 });

@@ -1,5 +1,5 @@
+import type { TopAction } from "#src/core/advice/action-steps.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import type { TopAction } from "#src/core/advice/top-actions.ts";
 import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
 import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";

@@ -43,7 +43,7 @@ export function findTightTimeout(before: AnalysisReport, swapped: SolvedState, t
   if (findExceededLimit(design, { before: report, after: variant.report() }) !== null) return null;
   const problem = `${formatShare(addedErrors(report, id))} of ${journeyName(design, id)} requests time out`;
   const title = `Raise the timeout for ${nodeName(design, target)} to ${formatDurationMs(timeoutMs)}`;
-  const price = formatActionCost({ monthlyCost: addedCost([edit], report.cost, variant.report().cost) });
+  const price = formatActionCost(addedCost(variant.design, [edit], report.cost, variant.report().cost));
   return { problem, variant, fix: { node: target, title, detail: `Otherwise, ${problem}. ${price}.`, edit } };
 }
 
@@ -72,7 +72,7 @@ export function* findFixes(
     const assessment = assessFix(swapped.design, risk, { before, after });
     if (assessment.outcome === "rejected") continue;
     const benefit = assessment.outcome === "mitigates" ? assessment.explanation : `Resolves "${risk.title}."`;
-    const price = formatActionCost({ monthlyCost: addedCost([fix.edit], before.cost, after.cost) });
+    const price = formatActionCost(addedCost(variant.design, [fix.edit], before.cost, after.cost));
     const detail = `${benefit} ${price}.`;
     fixes.push({ node: nodes[0] ?? null, title: fix.title, detail, edit: fix.edit });
     [fixed, before] = [variant, after];

@@ -234,12 +234,13 @@ function formatCostDuring(monthly: number, { impact }: TimedResult): string {
 function withPrice(base: SolvedState, original: TimedResult, fix: CandidateFix, isSpike: boolean): PricedFix {
   const { node, title, edit, caveat, isPermanent } = fix;
   const fixed = evaluateVariant(base, { edits: [edit], isOneOff: true }, base.report.load);
-  const monthlyCost = fixed && addedCost([edit], base.report.cost, fixed.cost());
+  const added = fixed ? addedCost(base.design, [edit], base.report.cost, fixed.cost()) : { monthlyCost: null };
+  const { monthlyCost } = added;
   const monthly = monthlyCost ?? 0;
   const price =
     isSpike && !isPermanent && monthly >= 1
       ? `${formatCostDuring(monthly, original)} for ${formatDurationMs(original.impact.durationMs)}, or ${formatCostDelta(monthly)}/month`
-      : formatActionCost({ monthlyCost });
+      : formatActionCost(added);
   return { node, title, detail: joinNonEmpty([`${price}.`, caveat], " "), edit, monthly, isPermanent };
 }
 

@@ -1,9 +1,6 @@
 import { type ReactNode, useState } from "react";
-import { catalog, kindDirectory } from "#library/catalog.ts";
-import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
+import { catalog } from "#library/catalog.ts";
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
-import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
-import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
@@ -12,16 +9,15 @@ import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utili
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { dataTable, loadTones, metricCells, nodeCell, type TableRow } from "#src/io/report/tables/data-table.ts";
 import { PaneSection } from "../pane-section.tsx";
-import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { PaneNote } from "../pane-text.tsx";
 import styles from "./performance.module.css";
 
 const initialRows = 5;
@@ -58,6 +54,7 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
   );
   return (
     <PaneSection id="utilization" aside={aside}>
+      {report.verdict.overloaded ? <LeadFixes /> : null}
       <BlockView
         blocks={table}
         maxRows={initialRows}
@@ -89,10 +86,7 @@ function utilizationRow(design: Design, node: NodeReport, columnSet: ColumnSet):
 
 const formatInstances = (count: number): string => formatCountOf(count, "instance");
 
-/** Shows a component's instance count. If it's too low for the utilization target, a link sets the required count. */
 function InstanceCount({ design, row }: { readonly design: Design; readonly row: NodeReport }) {
-  const session = useSessionCommands();
-  const isReadOnly = useIsReadOnly();
   if (row.blockedBy !== undefined) return formatNodeUtilization(design, row);
   const node = design.nodes.get(row.id);
   const kind = kindOfNode(design, catalog, row.id);
@@ -111,22 +105,7 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   }
   const shards = replicatedShards(design, catalog, row.id);
   const perShard = shards > 1 ? " per shard" : "";
-  const needed = Math.ceil((row.instancesRecommended ?? 0) / shards);
   // A service without machines, such as a payment provider, has no instances to count.
-  if (Math.max(needed, instances) === 1 && kind.deployment(node.settings ?? {}) === null) return kind.title;
-  if (needed <= instances || isReadOnly) return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
-  const settings = instanceCountSettings(node, kind, needed);
-  const label = `Scale ${name} to ${formatInstanceSettings(settings)}${perShard}`;
-  return (
-    <PaneLink
-      aria-label={label}
-      onClick={(event) => {
-        event.stopPropagation();
-        session.runOrNotify(label, applyEdit, { edit: { nodeSettings: { [row.id]: settings } }, kinds: kindDirectory });
-      }}
-    >
-      Scale {formatCount(instances)} → {formatCount(needed)}
-      {perShard}
-    </PaneLink>
-  );
+  if (instances === 1 && kind.deployment(node.settings ?? {}) === null) return kind.title;
+  return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
 }

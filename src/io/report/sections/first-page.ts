@@ -1,5 +1,5 @@
+import { describeActionLimit } from "#src/core/advice/action-steps.ts";
 import { formatActionCost } from "#src/core/advice/lead-fix.ts";
-import { describeActionLimit } from "#src/core/advice/top-actions.ts";
 import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
