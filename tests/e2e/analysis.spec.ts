@@ -47,7 +47,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at about 70,000/u);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
     // The latency SLO is missed just before saturation.
-    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*80% headroom at peak/);
+    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*83% headroom at peak/);
     const bars = await openSection(page, "Bottlenecks");
     await expect(bars.getByRole("row").nth(1)).toContainText(/^Redirect API.*54%.*70,000\sreq\/s/u);
     await expect(bars).toContainText("limited by the latency SLO of Follow a link");

@@ -91,7 +91,7 @@ it.each([
     false,
     /^Requests fail/,
   ],
-  ["a capacity behind a gateway timeout", "users 50k/s -> alb -> api x1", "At risk", true, /^API is overloaded/],
+  ["a capacity behind a gateway timeout", "users 50k/s -> alb -> api x1", "Fail", true, /^API is overloaded/],
 ])("shows one verdict and no check mark if traffic exceeds %s", (_, source, label, overloaded, text) => {
   const { report, banner, tiles, hasOverloadedCard } = viewsOf(
     typeof source === "string" ? sketchFrom(source) : source,
@@ -249,8 +249,9 @@ describe("a timeout below every capacity limit", () => {
 });
 
 it("names the timeout that turns a small overload into a total failure", () => {
-  const caveatOf = (options: string) =>
-    viewsOf(sketchFrom(`users 1350/s -> api -> elasticsearch${options}`)).lead.caveat;
-  expect(caveatOf(": timeout 2s")).toMatch(/^Its queue grows .* API to Elasticsearch time out after 2\ss/);
-  expect(caveatOf("")).not.toContain("time out");
+  const detailOf = (options: string) =>
+    viewsOf(sketchFrom(`users 1350/s -> api -> elasticsearch${options}`)).lead.detail;
+  expect(detailOf(": timeout 2s")).toMatch(/API to Elasticsearch time out after 2\ss, so even .* fail\. Overall/);
+  expect(detailOf(": timeout 2s, 2 retries")).toContain("and retries add load");
+  expect(detailOf("")).not.toContain("time out");
 });

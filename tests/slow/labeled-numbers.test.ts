@@ -14,6 +14,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { formatMissingLatency } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
 import { BottlenecksSection } from "#src/editor/analysis-pane/performance/bottlenecks-section.tsx";
@@ -118,19 +119,21 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);
-  const slowest = report.journeys
-    .map(({ id }) => journeyName(design, id))
-    .find((name) => latency.at(-1)?.startsWith(`${name}, `));
-  const p99 = cellOf(journeys, slowest, "p99");
+  const slowest = report.journeys.find(({ id }) => latency.at(-1)?.startsWith(`${journeyName(design, id)}, `));
+  const p99 = cellOf(journeys, journeyName(design, slowest?.id ?? ""), "p99");
+  const missing = normalize(formatMissingLatency(slowest?.outcome ?? null));
   // If an overload fails requests, the tile has the p99 of the others in its details.
   const latencyDetails = normalize(headlineTiles(design, report, null).latency.description ?? "");
   const ofOthers = /succeed have a p99 latency of ([\d,.]+ \S+)\./.exec(latencyDetails)?.[1];
-  expect.soft(/^[\d,.]+ \S+/.exec(latency.slice(1).join(" "))?.[0] ?? ofOthers ?? "–", "p99").toBe(p99);
+  expect.soft(/^[\d,.]+ \S+/.exec(latency.slice(1).join(" "))?.[0] ?? ofOthers ?? missing, "p99").toBe(p99);
   const availabilities = journeys.slice(1).map(([name]) => shorten(cellOf(journeys, name, "Availability")));
-  // If requests fail, the tile has the availability in its details.
-  const { description = "" } = headlineTiles(design, report, null).availability;
-  const inTile = availability[0] === "Failed requests" ? /[\d.]+%/.exec(description)?.[0] : availability[1];
-  expect.soft(availabilities, "availability").toContain(inTile);
+  const section = pane(createElement(AvailabilitySection)).flat().join(" ");
+  const inRisks = shorten(/(over )?[\d.]+%/.exec(section)?.[0]);
+  expect.soft(availabilities, "availability").toContain(inRisks);
+  if (availability[0] === "Failed requests") {
+    const failed = /Overall, (all|[<> \d.]+%)(?: of)? requests\sfail/.exec(cli.replace(/\s+/g, " "))?.[1] ?? "0%";
+    expect.soft(availability[1], "failed requests").toBe(failed.replace("all", "100%"));
+  } else expect.soft(availability[1], "availability in Risks").toBe(inRisks);
   for (const [name, , , predicted = "", , available] of tableIn(
     markdown,
     /^\| Journey \| Traffic \| Latency SLO/m,
@@ -139,9 +142,6 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
     expect.soft(shorten(available), `availability of ${name}`).toBe(shorten(cellOf(journeys, name, "Availability")));
     if (/^p99 \d/.test(predicted)) expect.soft(predicted, `p99 of ${name}`).toContain(cellOf(journeys, name, "p99"));
   }
-
-  const section = pane(createElement(AvailabilitySection)).flat().join(" ");
-  expect.soft(inTile?.replace("> ", ""), "availability in Risks").toBe(/[\d.]+%/.exec(section)?.[0]);
 
   const downtimes = [availability, details, pane(createElement(AvailabilitySection)).flat()].flatMap(
     (texts) => /\bdown (?:at most )?([\d,.]+ \w+)(?:\/| a )year/i.exec(texts.join(" "))?.[1] ?? [],

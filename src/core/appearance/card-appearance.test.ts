@@ -132,7 +132,7 @@ describe("metrics", () => {
     ).toEqual(shown);
   });
 
-  test("a caller that waits for an overloaded component has no color or tag", () => {
+  test("a caller that waits for an overloaded component has a colored status, but no outline or tag", () => {
     const database = { id: "db", kind: "relational-database", settings: { capacityPerSecond: 10 } };
     const [, , worker, cause] = cardsOf(
       50,
@@ -140,6 +140,7 @@ describe("metrics", () => {
       { id: "worker", kind: "worker", settings: { instances: 20, holdsWorkerWhileWaiting: true } },
       database,
     );
+    expect(worker?.status?.state).toBe("near");
     expect([worker?.status?.value, worker?.state, worker && tagAppearance(worker), cause?.state]).toEqual([
       "Blocked",
       "ok",

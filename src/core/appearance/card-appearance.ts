@@ -129,8 +129,8 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
     return {
       ...card,
       isBlocked: true,
-      status: { value: blockedValue, label, fullLabel },
-      bar: utilizationBar(1, "ok"),
+      status: { value: blockedValue, label, fullLabel, state: "near" },
+      bar: utilizationBar(1, "near"),
     };
   }
   if (metrics.capacityPerSecond === null) return { ...card, throughput, status: { value: "", label: "no limit" } };

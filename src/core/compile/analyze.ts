@@ -16,6 +16,7 @@ import {
 } from "#src/core/engine/solve/solver-budget.ts";
 import type { LoadCurvePoint, SaturationPointReport, ScaledLimits } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { curveLoads, saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
@@ -35,7 +36,7 @@ import { costsAt } from "./results/cost/monthly-costs.ts";
 import { dataReport, shardingAt } from "./results/data/data-report.ts";
 import { limitDigitsOf } from "./results/display-digits.ts";
 import { edgeReports } from "./results/edge-reports.ts";
-import { firstToSaturate, journeyReporter } from "./results/journey-reports.ts";
+import { journeyReporter } from "./results/journey-reports.ts";
 import { computeLoadIndependent, saturationOrderOf } from "./results/load-independent-results.ts";
 import { loadLimitOf } from "./results/load-limit.ts";
 import { loadReports } from "./results/load-reports.ts";
@@ -361,8 +362,8 @@ export function* loadCurve(
 ): Generator<undefined, readonly LoadCurvePoint[], undefined> {
   const { model } = analysis.compiled;
   const byLimit = groupBy(journeyIds, (id) => {
-    const first = firstToSaturate(analysis.loadIndependent, model.journeyIds.indexOf(id));
-    return analysis.breaksFirst.find(({ node }) => node === model.nodeIds[first?.node ?? -1])?.load ?? null;
+    const syncNodes = analysis.loadIndependent.syncNodesOfJourney[model.journeyIds.indexOf(id)] ?? [];
+    return saturationOf({ breakingLoads: analysis.breaksFirst }, { syncNodes })?.load ?? null;
   });
   const points: LoadCurvePoint[] = [];
   for (const [limit, ids] of byLimit) points.push(...(yield* solveCurve(analysis, ids, limit)));
@@ -392,14 +393,4 @@ function* solveCurve(
     points.push({ load, journeys });
   }
   return points;
-}
-
-/** Returns sample loads from near zero to past a saturation point, spaced more closely near that point. */
-export function curveLoads(maxLoad: number | null): readonly number[] {
-  const limit = maxLoad ?? 1;
-  const fractions = [
-    0.02, 0.1, 0.2, 0.3, 0.4, 0.5, 0.58, 0.66, 0.72, 0.78, 0.83, 0.87, 0.9, 0.93, 0.95, 0.965, 0.98, 0.99, 0.995, 1.05,
-    1.2, 1.4,
-  ];
-  return fractions.map((fraction) => fraction * limit);
 }

@@ -203,7 +203,7 @@ test("a simulation's tiles name a journey that's down, and don't fail an SLO for
   expect(tilesWith({})).toEqual(["9 ms | info | buy, few requests", "100% | met | No errors"]);
   expect(
     tilesWith({ completedPerSecond: 0, failedPerSecond: 1000, latencyMs: { mean: null, p50: null, p99: null } }),
-  ).toEqual(["– | missed | browse, no responses", "0.99% | missed | browse is down"]);
+  ).toEqual(["Failing | missed | browse, no responses", "0.99% | missed | browse is down"]);
 });
 
 test("shows a negligible queueing delay as a bound", () => {
@@ -294,14 +294,14 @@ describe("significant digits", () => {
     expect(tileOf("throughput", singleService(7872, journeys))).toBe("7,870 req/s | info | 45% headroom at peak");
     const ranges = { capacityPerSecond: [6000, 9000] };
     expect(tileOf("throughput", singleService(7872, journeys, { ranges }))).toBe(
-      "7,800 req/s | info | 45% headroom at peak",
+      "7,800 req/s | info | 44% headroom at peak",
     );
     expect(analyzeFile(singleService(7872, journeys, { settings: {} })).report.limitDigits).toBe(2);
   });
 
   test.each([
-    [700, 69, 65],
-    [1090, 8, 8],
+    [700, 68, 57],
+    [1150, 2, 2],
   ])("1,185 req/s over %d req/s is %d percent headroom, or %d with two digits", (ratePerSecond, exact, rounded) => {
     const tile = (service: File): string => tileOf("throughput", singleService(1185, [{ ratePerSecond }], service));
     expect(tile({})).toContain(`| ${exact}% headroom`);

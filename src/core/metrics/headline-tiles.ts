@@ -14,8 +14,8 @@ import {
   formatPercent,
   UNIT_SPACE,
 } from "#src/core/util/format.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
-import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
+import { formatLimit, roundRateDown } from "#src/core/util/format-limit.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costsByElement, formatBudgetStatus, mainExclusion } from "./cost-text.ts";
 import {
@@ -128,8 +128,9 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   const { coverage, failing, overloaded, unread } = report.verdict;
   if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   const ratio = maxLoad / load;
+  const shownRatio = roundRateDown(rate, throughputDigits(report, rate)) / (load * peakRateOf(report));
   // The epsilon keeps floating-point error from rounding 45% down to 44%.
-  const percent = Math.floor((ratio - 1) * 100 + 1e-6);
+  const percent = Math.floor((shownRatio - 1) * 100 + 1e-6);
   if (ratio < 1) {
     return {
       ...tile,
@@ -141,10 +142,9 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   if (unread) return { ...tile, status: "near", detail: "Incomplete input" };
   if (coverage.isPartial) return { ...tile, status: "near", detail: capitalize(formatCoverage(coverage)) };
   if (loadLimit === null) return { ...tile, status: "met", detail: `No limit up to ${formatMultiple(maxLoad)}` };
-  const step = percent >= 10 && throughputDigits(report, rate) === estimateDigits ? 5 : 1;
   const detail =
     ratio < 10
-      ? `${percent - (percent % step)}% headroom at ${atLoad}`
+      ? `${Math.max(0, percent)}% headroom at ${atLoad}`
       : `${formatLimit(ratio)} the ${load === 1 ? "peak" : "current"} load`;
   return { ...tile, status: ratio * utilizationTarget < 1 ? "near" : "met", detail };
 }
@@ -160,7 +160,8 @@ function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHea
   }
   if (p99 === null && outcome !== null && isDown(outcome)) {
     const description = "Every request of this journey times out or fails.";
-    return { ...emptyTile(labels.latency, ", all requests fail"), subject, status: "missed", description };
+    const value = report.verdict.overloads === undefined ? "Failing" : "Overloaded";
+    return { ...base, value, unit: "", status: "missed", detail: ", all requests fail", description };
   }
   if (p99 === null) {
     return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };

@@ -54,8 +54,8 @@ function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "
   const journey = journeys.get(id);
   if (journey === undefined) return emptyTile(label, "Starting");
   if (journey.p99Ms === null) {
-    const status = journey.status === "ok" ? "info" : "missed";
-    return { ...emptyTile(label, ", no responses"), status, subject };
+    const empty = { ...emptyTile(label, ", no responses"), subject };
+    return journey.status === "ok" ? empty : { ...empty, value: "Failing", status: "missed" };
   }
   const tile = { label, subject, ...splitUnit(formatDurationMs(journey.p99Ms)) };
   const sloMs = design.journeys.get(id)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms;

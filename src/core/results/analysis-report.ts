@@ -111,6 +111,8 @@ export interface JourneyReport extends JourneyOutageReport {
   /** Throughput at the load limit, or null if unlimited. With a user count, it's the limit as that count grows. */
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
+  /** IDs of the nodes that a response waits for. */
+  readonly syncNodes: readonly string[];
   /** Maximum number of attempts that one downstream call can get if every attempt fails. 1 without retries. */
   readonly retryAmplification: number;
   /** Null if no availability SLO is set. */

@@ -1,6 +1,5 @@
-import { curveLoads } from "#src/core/compile/analyze.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { saturationOf } from "#src/core/results/journey-saturation.ts";
+import { curveLoads, saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { JourneyRanges, LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { clamp, finiteOrNull } from "#src/core/util/numbers.ts";

@@ -156,7 +156,7 @@ function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], pa
   const width = textWidth(tag.text, size, 600) + 2.15 * size;
   const height = level === "whole" ? 20 : level === "medium" ? 23 : 29;
   const x = box.x + (hasMetricText(level) ? box.width - 12 - width : (box.width - width) / 2);
-  const y = level === "whole" ? box.y - 17 : bottomOf(box) + (level === "medium" ? -1 : level === "small" ? 4 : 16);
+  const y = level === "whole" ? box.y - 17 : bottomOf(box) + (level === "medium" || level === "small" ? -1 : 16);
   const ring = tag.state !== "over" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),

@@ -162,7 +162,8 @@ export function applyRefinement(
     verdict: sloVerdict(
       compiled,
       { journeys, nodes, cost: report.cost },
-      (id) => (id === report.verdict.failing?.journey ? report.verdict.failing.timeout : undefined),
+      (id) =>
+        id === report.verdict.failing?.journey ? report.verdict.failing.timeout : report.verdict.overloadTimeout,
       report.verdict.overloads,
     ),
     journeys,

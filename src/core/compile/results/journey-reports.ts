@@ -75,6 +75,7 @@ export function journeyReporter(
       closed: closedReport(entry, journey, index, solution.load, loadIndependent),
       maxPerSecond: limit === null ? null : (loadIndependent.ratePerSecond[index] ?? 0) * limit.load,
       bottleneck: limit === null ? null : nodeId(limit.node),
+      syncNodes: loadIndependent.syncNodesOfJourney[index] ?? [],
       retryAmplification: loadIndependent.retryAmplification[index] ?? 1,
       monthlyCost,
       costPerMillionRequests,
@@ -148,7 +149,7 @@ function closedReport(
 }
 
 /** Returns the journey's bottleneck: the first of its nodes to saturate as all traffic grows proportionally. */
-export function firstToSaturate(
+function firstToSaturate(
   loadIndependent: LoadIndependent,
   journey: number,
 ): { readonly node: number; readonly load: number } | null {

@@ -1,3 +1,4 @@
+import { calleesFirst } from "#src/core/engine/flow/callees-first.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { closedJourneyBounds } from "#src/core/engine/solve/limits/closed-journey-bounds.ts";
@@ -6,7 +7,7 @@ import { retryAmplification, retrySafeLoads } from "#src/core/engine/solve/limit
 import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
-import { keyBy } from "#src/core/util/collections.ts";
+import { keyBy, unique } from "#src/core/util/collections.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
@@ -32,6 +33,7 @@ export function computeLoadIndependent(
     return journey === undefined ? rate : rate / peakToMeanRatio(journey);
   });
   const outages = once(() => outagesOfDesign(compiled, meanRates));
+  const nodeIdOf = (routine: number): string => model.nodeIds[model.routines[routine]?.node ?? -1] ?? "";
   return lazyFields<LoadIndependent>({
     outages,
     journeyAvailability: () => outages().journeyAvailability,
@@ -50,6 +52,7 @@ export function computeLoadIndependent(
       return (node) => usages[node]?.() ?? [];
     },
     nodesOfJourney: () => model.journeys.map((journey) => visitedNodes(model, journey.routine)),
+    syncNodesOfJourney: () => model.journeys.map(({ routine }) => unique(calleesFirst(model, routine).map(nodeIdOf))),
     retrySafeLoads: () => retrySafeLoads(prepared),
     retryAmplification: () => retryAmplification(prepared),
   });

@@ -36,9 +36,8 @@ export function sloVerdict(
   const overloaded = lacksCapacity || !journeys.every(hasSteadyState);
   const loopEdge = compiled.unboundedLoops[0]?.[0]?.edge.id;
   const collapse = overloaded ? undefined : findCollapse(nodes);
-  const worst = findFailing(design, journeys, nodes);
-  const failing = lacksCapacity ? undefined : worst;
-  const timeout = worst && timeoutOf(worst.journey);
+  const failing = lacksCapacity ? undefined : findFailing(design, journeys, nodes);
+  const timeout = failing ? timeoutOf(failing.journey) : overloads[0]?.journeys.map(timeoutOf).find(Boolean);
   const messages = findUnprocessed(compiled, nodes);
   const unread = findUnread(design);
   const verdict: Omit<Verdict, "passed"> = {

@@ -60,6 +60,7 @@ export interface LoadIndependent {
   readonly consumerUsage: (node: number) => readonly ResourceUsage[];
   /** Nodes that each journey visits, over sync or async calls. */
   readonly nodesOfJourney: readonly (readonly number[])[];
+  readonly syncNodesOfJourney: readonly (readonly string[])[];
   /** Max load at which retries can't overload a node, by node index. Includes only nodes that are at risk. */
   readonly retrySafeLoads: ReadonlyMap<number, number>;
   /** Retry amplification by journey index. */

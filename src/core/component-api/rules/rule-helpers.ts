@@ -8,6 +8,13 @@ import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
 /** A placeholder for designs that set no record size. A finding that uses it says so. */
 export const assumedRecordBytes = 1000;
 
+/** Returns a sentence if the calls that a node rejects only delay messages, and otherwise null. */
+export function describeRedelivery({ journeys, nodes }: DesignFacts, id: string): string | null {
+  const consumers = nodes.filter(({ metrics }) => metrics.blockedBy === id && metrics.backlog?.growthPerSecond);
+  if (consumers.length === 0 || journeys.some(({ syncNodes }) => syncNodes.includes(id))) return null;
+  return `The excess waits in the backlog of ${formatNameList(consumers.map(({ name }) => name))} and is retried.`;
+}
+
 /** Converts a peak rate to a daily total, as the growth forecast does. */
 export function dailyTotal({ peakFactor }: DesignFacts, peakPerSecond: number): number {
   return (peakPerSecond * 86_400) / peakFactor;

@@ -34,7 +34,7 @@ const limitFormulas: Record<GrowthLimitReport["resource"], string> = {
   disk: "The first day that the data size reaches the total disk size",
   memory: "The first day that the working set reaches the memory size",
   shard: "The first day that the data size reaches shards × planned shard size",
-  capacity: "365 days × ln(saturation load / current load) / ln(1 + annual growth)",
+  capacity: "365 days × ln(capacity / demand) / ln(1 + annual growth)",
 };
 const resourceName = ({ resource }: GrowthLimitReport): string => growthLimitTitles[resource].toLowerCase();
 
@@ -44,8 +44,7 @@ export const growthLimitMetrics = metricsOf<GrowthLimitReport>()({
     title: (limit) => `current ${resourceName(limit)} usage`,
     shortTitle: "Usage",
     unit: "utilization",
-    formula: ({ resource }) =>
-      resource === "capacity" ? "current load / saturation load" : "current data size / available space",
+    formula: ({ resource }) => (resource === "capacity" ? "demand / capacity" : "current data size / available space"),
   },
   warnAfterDays: {
     title: (limit) => `time to 80% ${resourceName(limit)} usage`,

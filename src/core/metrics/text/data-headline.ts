@@ -18,7 +18,7 @@ const smallNumbers = ["No", "One", "Two", "Three", "Four", "Five", "Six"];
 export function dataHeadline(design: Design, data: DataReport): DataHeadline {
   const warnings = [
     ...consistencyWarnings(data),
-    ...capacityWarnings(design, data),
+    ...storageWarnings(design, data),
     ...splitBrainWarnings(design, data),
     ...missedRecovery(design, data, true),
     ...missedFailover(design, data),
@@ -42,9 +42,10 @@ function consistencyWarnings({ journeys }: DataReport): readonly string[] {
   ];
 }
 
-function capacityWarnings(design: Design, { growth }: DataReport): readonly string[] {
+function storageWarnings(design: Design, { growth }: DataReport): readonly string[] {
   const exhausted = growth.limits.filter(
-    ({ fullAfterDays }) => fullAfterDays !== null && fullAfterDays <= growth.horizonDays,
+    ({ resource, fullAfterDays }) =>
+      resource !== "capacity" && fullAfterDays !== null && fullAfterDays <= growth.horizonDays,
   );
   const first = minBy(exhausted, (item) => item.fullAfterDays ?? 0);
   if (first === undefined) return [];
@@ -92,9 +93,7 @@ function missedFailover(design: Design, { stores }: DataReport): readonly string
 }
 
 function withoutBackup(design: Design, { stores }: DataReport): readonly string[] {
-  const unprotected = stores.filter(
-    ({ isWaitedFor, allLost }) => isWaitedFor && allLost !== null && allLost.lossMs === null,
-  );
+  const unprotected = stores.filter(({ allLost }) => allLost?.lossMs === null);
   if (unprotected.length === 0) return [];
   return [`No backup is set for ${summarizeNames(unprotected.map(({ node }) => nodeName(design, node)))}`];
 }

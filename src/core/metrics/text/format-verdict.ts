@@ -134,17 +134,6 @@ export function isMissedBecauseOf({ journeys }: Overload, slo: SloResult): boole
   return slo.type === "latency" ? slo.actual === null : slo.outcome !== undefined;
 }
 
-/** Whether the design fails only because of capacities that are defaults or guesses. */
-function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
-  const { overloads } = report.verdict;
-  if (overloads === undefined) return false;
-  const isExplained = (slo: SloResult): boolean => overloads.some((overload) => isMissedBecauseOf(overload, slo));
-  return (
-    missedSlos(report.verdict).every(isExplained) &&
-    overloads.every(({ node }) => hasAssumedLimit(design, report, node))
-  );
-}
-
 /** Whether the component that's about to collapse has a capacity that is only a default or a guess. */
 function isCollapseAssumed(design: Design, report: HeadlineReport): boolean {
   const { collapse } = report.verdict;
@@ -157,7 +146,7 @@ export function passingStatus({ slos }: Verdict): "met" | "info" {
 }
 
 /**
- * Rates the verdict for display. Only "met" earns a check mark. A failure that depends only on an assumed capacity is
+ * Rates the verdict for display. Only "met" earns a check mark. A future collapse at an assumed capacity is
  * a reason to check that capacity, so it's "near".
  */
 export function verdictStatus(design: Design, report: HeadlineReport): "met" | "near" | "missed" | "info" {
@@ -167,8 +156,7 @@ export function verdictStatus(design: Design, report: HeadlineReport): "met" | "
     const status = passingStatus(verdict);
     return nodes.some(isThrottled) || (status === "info" && (loadLimit?.load ?? load) < load) ? "near" : status;
   }
-  if (verdict.unboundedLoopEdge !== undefined) return "missed";
-  if (verdict.overloaded) return isOverloadAssumed(design, report) ? "near" : "missed";
+  if (verdict.unboundedLoopEdge !== undefined || verdict.overloaded) return "missed";
   if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "near" : "missed";
   return verdict.failing === undefined && missedSlos(verdict).length === 0 ? "info" : "missed";
 }
@@ -223,13 +211,12 @@ export function describeUnprocessed(design: Design, { verdict, nodes }: Headline
     : `${rate} for ${name} are ${worst.outcome}${reason}.`;
 }
 
-/** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "May be overloaded", "Unstable". */
+/** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "Unstable". */
 export function formatVerdict(design: Design, report: HeadlineReport): string {
   const { verdict } = report;
   if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
   if (verdict.overloaded && verdict.failing !== undefined) return "Failing";
-  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined)
-    return isOverloadAssumed(design, report) ? "May be overloaded" : "Overloaded";
+  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined) return "Overloaded";
   if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "May be unstable" : "Unstable";
   if (verdict.failing !== undefined && missedSlos(verdict).length === 0) return "Failing";
   const count = verdict.slos.length;

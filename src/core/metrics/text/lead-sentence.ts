@@ -161,9 +161,13 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   const node = ownerId(cause.id);
   const others = overloadedComponents(report).filter((id) => id !== node);
   const timeout = report.verdict.overloadTimeout;
+  const retries = cause.retryZone === "unstable" ? ", and retries add load" : "";
+  const reason =
+    timeout &&
+    !cause.limitBasis &&
+    `${formatTimeout(design, timeout)}, so even the requests that it handles fail${retries}.`;
   const first = others.find((id) => id === bottleneckOf(report));
   const notes = [
-    timeout && !cause.limitBasis && `Its queue grows until requests fail. ${formatTimeout(design, timeout)}.`,
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
     first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
@@ -177,7 +181,7 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   return {
     tone: "over",
     title: missing.length === 0 ? `${subject}.` : `${subject}, so ${misses}.`,
-    detail: `${describeOverload(design, report, cause)} ${effect}`,
+    detail: joinNonEmpty([describeOverload(design, report, cause), reason, effect], " "),
     note: joinNonEmpty(notes, " "),
     node,
   };

@@ -67,7 +67,7 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
   [50, [40, 90], 0.5, "at risk (estimate meets it)"],
   [95, [90, 200], 0, "at risk (estimate meets it)"],
   [110, [80, 150], 0, "at risk (estimate misses it)"],
-  [null, [40, 90], 0.6, "at risk (estimate misses it)"],
+  [null, [40, 90], 0.6, null],
   [200, [150, 300], 0.3, null],
   [null, null, 1, null],
   [100, [100, 100], 0, null],
@@ -92,7 +92,7 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
 it.each<[number, LikelyRange, number, string | null]>([
   [0.999, [0.998, 0.9999], 0.09, null],
   [0.999, [0.998, 0.9999], 0.1, "likely met"],
-  [0.8, [0.998, 0.9999], 0.6, "at risk (estimate misses it)"],
+  [0.8, [0.998, 0.9999], 0.6, null],
   [0.95, [0.9, 0.98], 0.3, null],
 ])(
   "rates a 0.99 SLO at %d in %j with an overload chance of %d as %s",

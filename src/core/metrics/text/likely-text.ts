@@ -1,4 +1,3 @@
-import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -6,14 +5,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LikelyMetric, LikelyRange, LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import {
-  capitalize,
-  formatDurationMs,
-  formatMoney,
-  formatNumber,
-  NO_VALUE,
-  UNIT_SPACE,
-} from "#src/core/util/format.ts";
+import { capitalize, formatDurationMs, formatMoney, formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -22,7 +14,7 @@ import { maxThroughputOf, peakRateOf } from "../headline-metrics.ts";
 import { displayedLatencySlo, headlineTiles } from "../headline-tiles.ts";
 import { type MetricTile, type MetricTiles, splitUnit } from "../metric-tile.ts";
 import { formatSetting } from "./format-setting.ts";
-import { formatSloValues, isMissedByErrors } from "./format-verdict.ts";
+import { formatSloValues } from "./format-verdict.ts";
 
 export const likelyRangeDefinition =
   "A likely range is the 10th to 90th percentile of a result as its uncertain inputs vary.";
@@ -115,9 +107,10 @@ type Spread = Readonly<{ metric: LikelyMetric; range: LikelyRange | null; overlo
 function spreadOf(slo: SloResult, likely: LikelyRanges): Spread {
   if (slo.type === "budget") return { metric: "monthlyCost", range: likely.monthlyCost, overloadChance: 0 };
   const { answeredRatio = null, targets = [], overloadChance = 0 } = itemById(likely.journeys, slo.journey) ?? {};
+  // The ranges cover requests that succeed in time, so they say nothing about a miss that errors or an overload cause.
+  const isFailing = slo.type === "availability" ? slo.outcome !== undefined : slo.actual === null;
+  if (isFailing) return { metric: "p99Ms", range: null, overloadChance: 0 };
   if (slo.type === "availability") return { metric: "availability", range: answeredRatio, overloadChance };
-  // The range covers successful requests, so it says nothing about a miss that errors cause.
-  if (!isEvaluated(slo) || isMissedByErrors(slo)) return { metric: "p99Ms", range: null, overloadChance: 0 };
   const range = targets.find(({ percentile }) => percentile === slo.percentile)?.actualMs ?? null;
   return { metric: "p99Ms", range, overloadChance };
 }
@@ -152,12 +145,7 @@ export function sloOutlook(slo: SloResult, likely: LikelyRanges | null): "likely
   const isInside = range !== null && !isExact(metric, range) && range[0] <= slo.target && slo.target <= range[1];
   const metChance = (1 - overloadChance) * (isInside ? chanceWithin(metric, range, slo.target) : 1);
   if (slo.met) return metChance <= 0.5 ? "at risk" : isInside || overloadChance >= 0.1 ? "likely met" : null;
-  // A chance of overload must not soften a miss that every sample shares.
-  const isMetWithoutOverload =
-    overloadChance >= 0.1 &&
-    range !== null &&
-    (metric === "availability" ? range[1] >= slo.target : range[0] <= slo.target);
-  return (isInside || isMetWithoutOverload) && overloadChance <= 0.9 ? "at risk" : null;
+  return isInside && overloadChance <= 0.9 ? "at risk" : null;
 }
 
 /** Like `sloOutlook`, but says how the verdict counts an SLO that's at risk: "at risk (estimate misses it)". */
@@ -192,7 +180,7 @@ export function withLikelyRanges(
   const { slos } = report.verdict;
 
   function withOutlook(tile: MetricTile, slo: SloResult | undefined): MetricTile {
-    const outlook = slo && slo.actual !== null && sloOutlook(slo, likely);
+    const outlook = slo && sloOutlook(slo, likely);
     // An "info" tile doesn't vouch for its SLO, for example because the route is a guess.
     if (!outlook || (tile.status === "info" && slo.type !== "budget")) return tile;
     const goal = slo.type === "budget" ? "budget" : "SLO";
@@ -233,18 +221,15 @@ function withRange(
   overloadChance = 0,
 ): MetricTile {
   // A range can't qualify a word, such as "Overloaded".
-  const text = /\d/.test(tile.value) ? formatLikelyRange(metric, range, { value, text: tile.value }) : null;
+  if (!/\d/.test(tile.value)) return tile;
+  const text = formatLikelyRange(metric, range, { value, text: tile.value });
   const likelyInFull = formatLikely(text, overloadChance);
-  if (likelyInFull === null || tile.value === NO_VALUE) return tile;
+  if (likelyInFull === null) return tile;
   // The tile already shows the unit, unless the ends have different ones.
   const unit = metric === "availability" ? "%" : `${UNIT_SPACE}${tile.unit.split(" ")[0]}`;
   const short = text?.endsWith(unit) && /^\S+ to /.test(text) ? text.slice(0, -unit.length) : text;
   const chance = formatChance(overloadChance);
-  const showsRange = short !== null && (chance === null || value !== null);
-  const likely = joinNonEmpty(
-    [showsRange ? `likely ${short}` : "", chance ? `${chance} chance of overload` : ""],
-    "; ",
-  );
+  const likely = joinNonEmpty([short && `likely ${short}`, chance && `${chance} chance of overload`], "; ");
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
   const ranged = { ...tile, likely, likelyInFull, description };

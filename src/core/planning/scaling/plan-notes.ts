@@ -117,7 +117,7 @@ function describeSinglePoints({ analysis, compiled, design }: Trial): string | n
   });
   return names.length === 0
     ? null
-    : `Single points of failure today: ${joinWithAnd(names)}. Add failover or a second instance now, even if load requires it only later.`;
+    : `Requests wait for ${joinWithAnd(names)}, so add failover or a second instance there now, even if load requires it only later.`;
 }
 
 function describeCostDriver({ design, cost, load }: Trial): string | null {

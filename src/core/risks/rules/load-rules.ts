@@ -8,7 +8,7 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { limitedFractionOf, rejectedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { describeRedelivery, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { describePeakBacklog } from "#src/core/metrics/text/utilization-text.ts";
@@ -159,8 +159,9 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
     const hasMessages = each.backlog !== null || limitsDelivery(resolved.nodeById.get(each.id));
     const growth = each.backlog?.growthPerSecond ?? each.backlogGrowthPerSecond;
     const subject = each === node ? "Its backlog" : `The backlog of ${nameOf(each.id)}`;
-    const rate = hasMessages ? `${formatCount(Math.round(growth * 3600))} messages/hour` : formatRateOf(growth);
-    return describePeakBacklog(each) ?? (growth > 1e-6 * each.demandPerSecond ? `${subject} grows by ${rate}.` : []);
+    // Requests also queue at other callers and as retries, so their rate here isn't demand minus capacity.
+    const rate = hasMessages ? `by ${formatCount(Math.round(growth * 3600))} messages/hour` : "without bound";
+    return describePeakBacklog(each) ?? (growth > 1e-6 * each.demandPerSecond ? `${subject} grows ${rate}.` : []);
   });
   const losesAfterMs = node.peakBacklog === undefined ? (node.backlog?.losesAfterMs ?? null) : null;
   return [
@@ -205,6 +206,10 @@ export const rejects: StructuralRule = {
       .map((node) => {
         const fraction = isMostlyRateLimited(node) ? limitedFractionOf(node) : rejectedFractionOf(node);
         const rejectedPerSecond = fraction * node.demandPerSecond;
+        const effects = [
+          `It rejects ${formatRateOf(rejectedPerSecond)}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
+          ...describeQueues(context, node),
+        ];
         const { prevention, fix } = capacityRemedy(context, node);
         return {
           nodes: [node],
@@ -216,11 +221,7 @@ export const rejects: StructuralRule = {
             share: fraction,
             offeredUtilization: node.demandUtilization,
           },
-          impact: [
-            describeDemand(report, node),
-            `It rejects ${formatRateOf(rejectedPerSecond)}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
-            ...describeQueues(context, node),
-          ].join(" "),
+          impact: `${describeDemand(report, node)} ${describeRedelivery(design, node.id) ?? effects.join(" ")}`,
           detection: `${nameOf(node.id)} rejects more than ${formatPercent(minRejectedFraction)} of requests.`,
           response: isMostlyRateLimited(node)
             ? node.limitBasis === "quota"

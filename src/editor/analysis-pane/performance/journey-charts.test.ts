@@ -59,6 +59,16 @@ test("loadThresholds lists the knee, the latency SLO's limit, and saturation in 
   expect(thresholds.at(-1)?.load).toBeCloseTo(4, 2);
 });
 
+test("a journey has only the thresholds of components that it waits for", () => {
+  const sketch = sketchFrom(`users reads 100/s -> shop api x1 900/s each: timeout 500ms, 2 retries
+staff writes 80/s -> blog api x1 800/s each -> queue -> worker -> twilio`);
+  const solved = required(evaluateVariant({ design: sketch, catalog }), "variant").report();
+  const details = solved.journeys.map((journey) =>
+    loadThresholds({ design: sketch, report: solved, journey }, null).map(({ detail }) => detail),
+  );
+  expect(details).toEqual([["if Shop API stalls briefly", "Shop API"], ["Blog API"]]);
+});
+
 describe("two journeys that share no component", () => {
   const sketch = sketchFrom("users reads 100/s -> shop api x1 200/s each; staff reads 100/s -> blog api x1 800/s each");
   const variant = required(evaluateVariant({ design: sketch, catalog }), "variant");

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
 import { bandLabel, curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { formatThroughput, isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatThroughput, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
@@ -62,8 +62,8 @@ export function LoadCurveSection(props: JourneyViewProps) {
         )}
       </div>
       <BlockView blocks={dataTable("Load thresholds", curve === null ? [pendingKneeRow, ...rows] : rows)} />
-      {journey.bottleneck === null ? <PaneNote>No component of this journey saturates at any load.</PaneNote> : null}
-      {isRaisedByScaling(report) ? (
+      {saturationOf(report, journey) ? null : <PaneNote>This journey waits for nothing that saturates.</PaneNote>}
+      {report.withScaling !== undefined ? (
         <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>
       ) : null}
     </PaneSection>

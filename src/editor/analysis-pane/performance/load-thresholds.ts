@@ -3,7 +3,7 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLimitCause } from "#src/core/metrics/text/format-verdict.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, minBy } from "#src/core/util/collections.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
 
 /** A load at which the design's behavior changes. */
@@ -18,19 +18,24 @@ export interface LoadThreshold {
 
 export const kneeText = { label: "Knee", detail: "latency starts to outgrow throughput" };
 
-/** Returns the thresholds in order of load. `knee` is the result of `findKneeLoad`. */
+/** Returns the thresholds of the components that a journey waits for, in order of load. `knee` is the result of `findKneeLoad`. */
 export function loadThresholds(
   { design, report, journey }: JourneyViewProps,
   knee: number | null,
 ): readonly LoadThreshold[] {
-  const { loadLimit, retrySafeUpToLoad: safe, retryStableUpToLoad: stable } = report;
+  const awaited = report.nodes.filter(({ id }) => journey.syncNodes.includes(id));
+  const isOwnLimit =
+    report.loadLimit?.journey === journey.id || awaited.some(({ id }) => id === report.loadLimit?.node);
+  const loadLimit = isOwnLimit ? report.loadLimit : null;
+  const safe = minBy(awaited, (node) => node.retrySafeUpToLoad ?? Number.POSITIVE_INFINITY);
+  const stable = awaited.find((node) => node.retryStableUpToLoad !== null);
   const bottleneck = saturationOf(report, journey);
   const isBeforeSaturation = (load: number): boolean => bottleneck === undefined || load < bottleneck.load * 0.999;
   const thresholds: LoadThreshold[] = [];
   if (knee !== null && isBeforeSaturation(knee)) {
     thresholds.push({ ...kneeText, load: knee });
   }
-  const isEarlyStorm = loadLimit?.cause === "retry-storm" && loadLimit.load * 1.001 < (stable ?? 0);
+  const isEarlyStorm = loadLimit?.cause === "retry-storm" && loadLimit.load * 1.001 < (report.retryStableUpToLoad ?? 0);
   const isScalable = isRaisedByScaling(report);
   const isEjection = loadLimit?.cause === "ejection";
   if ((loadLimit?.cause === "latency" || isEarlyStorm || isEjection) && (maxLoadOf(report, report) ?? 0) > 0) {
@@ -45,21 +50,21 @@ export function loadThresholds(
       ...(isBeforeSaturation(loadLimit.load * 1.02) && { marker: { label: "Max", tone: "near" } }),
     });
   }
-  if (safe !== null && !isEjection && isBeforeSaturation(safe)) {
+  if (safe?.retrySafeUpToLoad != null && !isEjection && isBeforeSaturation(safe.retrySafeUpToLoad)) {
     thresholds.push({
       label: "Retry storm risk",
-      detail: "a brief stall can start one",
-      load: safe,
-      metric: { of: "retries", id: null, figure: "safeUpToLoad" },
+      detail: `if ${nodeName(design, safe.id)} stalls briefly`,
+      load: safe.retrySafeUpToLoad,
+      metric: { of: "retries", id: safe.id, figure: "safeUpToLoad" },
       marker: { label: "Retry risk", tone: "near" },
     });
   }
-  if (stable !== null && !isEjection && isBeforeSaturation(stable)) {
+  if (stable?.retryStableUpToLoad != null && !isEjection && isBeforeSaturation(stable.retryStableUpToLoad)) {
     thresholds.push({
       label: "Retry storm",
-      detail: "starts at once",
-      load: stable,
-      metric: { of: "retries", id: null, figure: "stableUpToLoad" },
+      detail: nodeName(design, stable.id),
+      load: stable.retryStableUpToLoad,
+      metric: { of: "retries", id: stable.id, figure: "stableUpToLoad" },
       marker: { label: "Storm", tone: "over" },
     });
   }

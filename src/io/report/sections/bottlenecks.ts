@@ -8,7 +8,7 @@ import {
   describeBottlenecks,
   formatSaturationPoint,
 } from "#src/core/metrics/bottleneck-rows.ts";
-import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
+import { formatThroughput, limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { isVendorScaled, saturatingResource } from "#src/core/metrics/text/resource-text.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatCount, formatUtilization } from "#src/core/util/format.ts";
@@ -47,6 +47,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
   if (groups.length === 0) return [];
   const shown = groups.slice(0, limit(6));
   const next = groups[shown.length]?.row;
+  const condition = limitsOf(report) === report ? "" : ", with auto-sizing";
   const anchorOf = nodeAnchors(design);
   const anchors = shown.map(({ all }) => all.flatMap(({ id }) => anchorOf.get(ownerId(id)) ?? []));
   return [
@@ -74,7 +75,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
       ...describeBottlenecks(design, report, shown.length, false),
       next?.saturatesAtPerSecond == null
         ? ""
-        : `No other component saturates below ${formatThroughput(report, next.saturatesAtPerSecond)}.`,
+        : `No other component saturates below ${formatThroughput(report, next.saturatesAtPerSecond)}${condition}.`,
     ),
   ];
 }

@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import { formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
@@ -31,14 +31,15 @@ export function loadCurveSection(context: ReportContext): Blocks {
   );
   const data = table(
     ["Journey", "Total traffic", "p99 latency"],
-    panels.flatMap(({ title, rates, p99 }) =>
-      p99
-        .map((ms, index) => [title, formatRateOf(rates[index]), ms === null ? "overloaded" : formatLatency(ms)])
-        .filter((_, index) => index % 3 === 1),
-    ),
+    panels.flatMap(({ title, rates, p99, saturation }) => [
+      ...p99.flatMap((ms, index) =>
+        ms === null || index % 3 !== 1 ? [] : [[title, formatRateOf(rates[index]), formatLatency(ms)]],
+      ),
+      ...(saturation === null ? [] : [[title, formatRateAtLoad(report, saturation.rate / peakRate), saturation.label]]),
+    ]),
   );
   return [
-    heading(2, `Latency versus load${isRaisedByScaling(report) ? ", without scaling" : ""}`),
+    heading(2, `Latency versus load${report.withScaling !== undefined ? ", without scaling" : ""}`),
     { type: "chart", image, data },
   ];
 }

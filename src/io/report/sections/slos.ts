@@ -67,7 +67,8 @@ function sloRow({ design, report, likely }: SloContext, row: RankedJourney, with
       slo.actual === null ? null : likely && formatResultRange(slo, likely),
       "likely ",
     );
-  const overload = slos[0] && formatLikely(null, itemById(likely?.journeys ?? [], journey.id)?.overloadChance);
+  const chance = itemById(likely?.journeys ?? [], journey.id)?.overloadChance;
+  const overload = slos.length === 0 || isFailing(report.verdict, journey) ? null : formatLikely(null, chance);
   const { p99 } = journey.latencyMs;
   const status = statusOf(row, report.verdict, likely ?? null);
   const p99Text =

@@ -1,4 +1,5 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { serverDemandOf } from "#src/core/compile/demand.ts";
 import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
@@ -39,12 +40,10 @@ export function growthReport(
   const storedData = resolved.nodes.flatMap((node) => storedDataOf(compiled, demand, rates, node) ?? []);
   const limits = [
     ...storedData.flatMap((store) => limitsOf(store, resolved)),
-    ...saturationLoads.flatMap(({ node, load, resource, waitsFor }): readonly GrowthLimitReport[] => {
-      if (resource !== "servers" || waitsFor !== undefined || demand.load <= 0) return [];
-      const headroomFactor = load / demand.load;
-      return limitAt(node, "capacity", 1 / headroomFactor, (fraction) =>
-        daysUntilGrown(fraction * headroomFactor, growthPerYear),
-      );
+    ...saturationLoads.flatMap(({ node, resource, waitsFor }): readonly GrowthLimitReport[] => {
+      const used = serverDemandOf(compiled, demand, resolved.nodeById.get(node)?.index ?? -1)?.utilization ?? 0;
+      if (resource !== "servers" || waitsFor !== undefined || used === 0) return [];
+      return limitAt(node, "capacity", used, (fraction) => daysUntilGrown(fraction / used, growthPerYear));
     }),
   ];
   return {

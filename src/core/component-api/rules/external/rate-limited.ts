@@ -4,6 +4,7 @@ import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { failsConstantly } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { limitedFractionOf } from "../node-queries.ts";
+import { describeRedelivery } from "../rule-helpers.ts";
 
 /** Rejection rates at or below this aren't reported. */
 const minRejectionRate = 0.001;
@@ -16,7 +17,7 @@ export const rateLimitedRule: FailureRule<object> = {
   firesWhen: "More than 0.1% of calls exceed the service's quota.",
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21: handling overload, client quotas.",
   supersedes: ["structure.saturated", "node.rejects", "node.near-rate-limit"],
-  check({ node }) {
+  check({ node, design }) {
     const { rateLimit } = node.metrics;
     const setting = node.settings["model"] ? "tokensPerMinute" : "rateLimitPerSecond";
     if (rateLimit === null) return node.isSet(setting) ? null : { needs: [setting] };
@@ -25,9 +26,12 @@ export const rateLimitedRule: FailureRule<object> = {
     const { ratePerSecond } = rateLimit;
     const { demandPerSecond } = node.metrics;
     const rejectedPerSecond = shareRefused * demandPerSecond;
-    const verb = isOverloaded(node.metrics) ? "is overloaded and rate limits" : "rate limits";
+    const problem = isOverloaded(node.metrics)
+      ? "is overloaded"
+      : `rate limits ${formatPercent(shareRefused, { digits: 2 })} of calls`;
+    const effect = describeRedelivery(design, node.id) ?? `It rejects ${formatRateOf(rejectedPerSecond)}.`;
     return {
-      title: `${node.name} ${verb} ${formatPercent(shareRefused, { digits: 2 })} of calls`,
+      title: `${node.name} ${problem}`,
       budgetImpact: failsConstantly(shareRefused),
       evidence: {
         callsPerSecond: demandPerSecond,
@@ -35,7 +39,7 @@ export const rateLimitedRule: FailureRule<object> = {
         refusedPerSecond: rejectedPerSecond,
         shareRefused,
       },
-      impact: `Demand is ${formatRateOf(demandPerSecond)}, and its quota is ${formatRateOf(ratePerSecond)}. It rejects ${formatRateOf(rejectedPerSecond)}.`,
+      impact: `Demand is ${formatRateOf(demandPerSecond)}, and its quota is ${formatRateOf(ratePerSecond)}. ${effect}`,
       detection: `HTTP 429 responses from ${node.name}, and traffic above ${formatRateOf(utilizationTarget * ratePerSecond)}.`,
       response: "Back off according to Retry-After, and defer non-urgent calls.",
       prevention: `Raise the quota to ${formatRateOf(Math.max(demandPerSecond, ratePerSecond) / utilizationTarget)}, cache responses, batch calls, or pace them with a queue.`,
