@@ -39,7 +39,7 @@ test("a failover loses the writes of one shard, in the outage and in the data re
   expect(Number(row?.dataLosses[0]?.writes) / Number(report.data.stores[0]?.oneLost.lostWrites)).toBeCloseTo(1);
 });
 
-test("raised capacity is stated between the lead and the table, and isn't labeled as today's", () => {
+test("raised capacity is noted between the lead and the table, and isn't labeled as today's", () => {
   const state = solve(sketchFrom("users 9k/s -> alb -> api x2"));
   const answer = runToEnd(answerQuestion(state, { type: "failure", effects: [{ type: "down", target: "api" }] }));
   const [, note, table] = markdownOf(answerBlocks(required(valueOrNull(answer), "answer")))
