@@ -197,7 +197,7 @@ function describeReachedLimit(design: Design, cause: NodeHeadline): string {
   const isExceeded = componentState({ utilization: cause.demandUtilization, limitBasis: "quota" }) === "overloaded";
   return isExceeded
     ? `${limit}.`
-    : `${limit}. That leaves too little room for bursts and retries, so its callers fall behind.`;
+    : `${limit}. That leaves too little headroom for bursts and retries, so its callers fall behind.`;
 }
 
 function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
