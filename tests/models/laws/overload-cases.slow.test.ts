@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { withArrivalRates } from "#src/api/with-arrival-rates.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
+import { reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
+import { sketchFrom } from "../../support/sketches.ts";
+import { stressedSketch } from "./stressed-sketch.ts";
+import { subjectOf, variantOf } from "./subject.ts";
+
+function solve(design: Design) {
+  const { analysis } = variantOf(design, 1);
+  return { analysis, report: fullReportAt(analysis, catalog, 1) };
+}
+
+test("JSON has the rates that get past an overload, and views have the demand", () => {
+  const text = [
+    "users reads 4000/s -> api x1",
+    "api -> stripe: on read 1%",
+    "api -> orders (postgres) with 1 read replica: 1 KB responses",
+  ].join("\n");
+  const { analysis, report } = solve(sketchFrom(text));
+  const ratesOf = ({ nodes, edges }: typeof report) => [
+    findById(nodes, "stripe")?.rateLimit?.askedPerSecond,
+    findById(nodes, "stripe")?.rateLimit?.utilization,
+    findById(nodes, "orders/replicas")?.readsPerSecond,
+    findById(edges, "api-to-orders")?.bytesPerSecond,
+  ];
+  const demands = ratesOf(report);
+  const arrivals = ratesOf(withArrivalRates(analysis, report));
+  for (const [index, rate] of arrivals.entries()) expect(Number(rate) / Number(demands[index])).toBeCloseTo(0.5);
+});
+
+test("JSON evidence of a retry storm counts the retries", () => {
+  const { analysis, report } = solve(sketchFrom("users 3990/s -> api x9\napi -> backend x2: timeout 100ms, 2 retries"));
+  const { risks } = withArrivalRates(analysis, report);
+  const storm = risks.find(({ rule }) => rule === "retries.unstable");
+  expect(storm?.evidence["arrivalsPerSecond"]).toBeCloseTo(3 * 3990, 0);
+});
+
+test.each([
+  ["2ms", 1],
+  ["2s", 0],
+])("an overloaded journey with an SLO of %s has %i risks about it", (slo, count) => {
+  const { risks } = solve(sketchFrom(`users 5000/s p99 < ${slo} -> api x2`)).report;
+  expect(risks.filter(({ rule }) => rule === "target.latency-missed")).toHaveLength(count);
+});
+
+test("explains an overload only if it's within the quota", () => {
+  const { design, points } = subjectOf(sketchFrom(stressedSketch(4).replace(/\nstaff.*/, "")));
+  const details = points.slice(1, 3).map(({ report }) => leadSentence(design, report()).detail);
+  expect(details[0]).toMatch(/99\.5.*quota is 100.*too little room for bursts/);
+  expect(details[1]).toMatch(/199.*quota is 100\sreq\/s\. This fails no requests/);
+});
+
+test("solves a quota whose first rejection ends a long sequence of calls", () => {
+  const design = required(findById(reviewedDesigns, "ci-platform"), "design").open();
+  const report = variantOf(design, 8).report();
+  expect(report.isUnsolved).toBeUndefined();
+  expect(findById(report.nodes, "log-stream")?.completedPerSecond).toBeCloseTo(8000, 0);
+});
