@@ -50,7 +50,7 @@ export function expectAnswersHold(opened: Design, withCapacity = false): readonl
       expectClose(maxThroughputOf(report), result.maxThroughputPerSecond);
       expectClose(report.cost.monthlyTotal, result.monthlyCost);
       for (const { edge, callsPerSecond } of result.traffic)
-        expectClose(report.edges.find((each) => each.id === edge)?.callsPerSecond, callsPerSecond);
+        expectClose(report.edges.find((each) => each.id === edge)?.demandPerSecond, callsPerSecond);
       expect(
         questionsOf(edited, type === "capacity").map((each) => each.id),
         text,
