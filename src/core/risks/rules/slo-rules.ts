@@ -64,7 +64,7 @@ function withHiddenMisses(check: SloCheck): SloCheck {
   return (context) => {
     const found = check(context);
     const isHidden = ({ at: [id] = [] }: StructuralFinding): boolean => {
-      const journey = itemById(context.report.journeys, id);
+      const journey = context.report.journeys.find((each) => each.id === id);
       return journey !== undefined && !hasSteadyState(journey) && !found.some(({ at }) => at?.[0] === id);
     };
     const hidden = context.relieved ? check(context.relieved).filter(isHidden) : [];
