@@ -336,28 +336,3 @@ describe("a connection with a group", () => {
     expect([edgesOf(design), warnings]).toEqual([edges, [expect.stringContaining(expectedWarning)]]);
   });
 });
-
-test.each([
-  ["driver mysql", "1 replica"],
-  ["orders db", "one read replica"],
-  ["postgres", "1 standby"],
-  ["redis 3 shards", "1 replica each"],
-  ["kafka", "1 partition"],
-  ["api", "1 instance"],
-])("after %j, %j is a count", (name, count) => {
-  expect(nodeOf(`${name}\n${name} ${count}`)).toEqual(nodeOf(`${name} with ${count}`));
-});
-
-test.each([
-  "db replica 1",
-  "shard 1 replica",
-  "zone 1 standby",
-  "db 2 replica",
-  "shard 1 replica 2",
-  "db 1 replica 2",
-  "web 1 server",
-  '"db 1 replica"',
-])("%j is a name, also after an export", (name) => {
-  const exported = writeTextSyntax(applyTextSyntax(name).design, { isBrief: true });
-  expect(nodeOf(exported).name?.toLowerCase()).toBe(name.replaceAll('"', ""));
-});

@@ -79,8 +79,6 @@ function standsAlone(amounts: Amounts, phrase: string, words: string, subject: s
   if (amounts.rates !== undefined) return !/^(?:max|cap\b|ceiling|per\s)/i.test(words) || maySend(subject);
   if (amounts.readFraction !== undefined) return true;
   if (amounts.facts !== undefined) return /\d|-az\b/i.test(`${subject} ${phrase} ${words}`);
-  // "db 1 replica 2" and "mongo 1 replica set" are names.
-  if (/^\s1\s\w+$/.test(phrase) && /^(?:\d+|[a-z]|set|pool|group)$/i.test(words)) return false;
   // These are names: "last 24h cache", "linux x64 runner", and "image 2x scaler service".
   const endsName = recognizeName(words).kind !== null;
   const isTyped = recognizeName(subject).kind !== null;

@@ -42,11 +42,8 @@ export const period = "s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|d|days?|wee
 
 const numbered = new RegExp(String.raw`(?:^|\s)${numberedNoun}$`, "i");
 
-/** Other singular nouns often end a name, as in "web 1 server". */
-const countOfOne = /^(?:1|one)\s.*(?:replica|follower|standby|shard|partition|instance|node|pod|broker)/i;
-
 /** Returns true if a phrase such as "8 shards" is a count. Without a preceding name, it's itself a component. */
 export function isCountAfter(before: string, phrase: string): boolean {
-  const isMarked = /^(?:\+|on\s)|^(?!an?\s).*s(?:\seach|\sper\s\w+)?$/i.test(phrase) || countOfOne.test(phrase);
+  const isMarked = /^(?:\+|on\s)|^(?!an?\s).*s(?:\seach|\sper\s\w+)?$/i.test(phrase);
   return connector.test(before) || (isMarked && before !== "" && !numbered.test(before));
 }
