@@ -182,6 +182,8 @@ export interface AnalysedJourney {
   readonly availability: number;
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
+  /** IDs of the components that its requests wait for. */
+  readonly syncNodes: readonly string[];
   /** True if the journey meets all of its SLOs or has none. */
   readonly meetsTargets: boolean;
   /** The service that handles the journey, with its copies. Absent if the journey's client can reach only one. */

@@ -52,12 +52,9 @@ test("an overload misses an availability SLO without lowering the displayed avai
   expect(journeys.map((journey) => formatJourneyAvailability(verdict, journey)).join()).toMatch(/^99\.\d+%$/);
 });
 
-test.each([
-  ["99%", "near"],
-  ["99.9999%", "missed"],
-])("an overload at a default capacity with a %s SLO is rated %s", (target, status) => {
+test.each(["99%", "99.9999%"])("an overload at a default capacity misses a %s SLO", (target) => {
   const { design, report } = solveText(`users 5000/s ${target} availability -> api x1`);
-  expect(verdictStatus(design, report)).toBe(status);
+  expect(verdictStatus(design, report)).toBe("missed");
 });
 
 test("an overload isn't blamed for an SLO that outages alone miss", () => {

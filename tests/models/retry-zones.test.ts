@@ -46,7 +46,10 @@ describe("retries", () => {
     // Even without queueing, a fraction e^−10 of the attempts time out and are retried.
     expect(report.maxLoad).toBeCloseTo(10 * (1 - Math.exp(-10)), 9);
     const rules = report.risks.map(({ rule }) => rule);
-    expect(rules.includes("structure.retry-storm")).toBe(retryZone === "vulnerable");
+    // With four attempts per call, it's still vulnerable once the overload is fixed.
+    const storm = report.risks.find(({ rule }) => rule === "structure.retry-storm");
+    expect(storm !== undefined).toBe(retryZone !== "safe");
+    expect(/With the capacity of .* raised/.test(storm?.impact ?? "")).toBe(retryZone === "unstable");
     expect(rules.includes("retries.unstable")).toBe(load === 7.1);
   });
 

@@ -2,7 +2,6 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { withNormalTraffic } from "#src/core/engine/solve/demand/uncongested-flows.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { computeSaturationLoads, findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
@@ -14,6 +13,7 @@ import {
   stageBudget,
   withJourneyMeans,
 } from "#src/core/engine/solve/solver-budget.ts";
+import { withNormalTraffic } from "#src/core/engine/solve/uncongested-flows.ts";
 import type { LoadCurvePoint, SaturationPointReport, ScaledLimits } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { curveLoads, saturationOf } from "#src/core/results/journey-saturation.ts";

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -146,7 +146,7 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
     ratio < 10
       ? `${Math.max(0, percent)}% headroom at ${atLoad}`
       : `${formatLimit(ratio)} the ${load === 1 ? "peak" : "current"} load`;
-  return { ...tile, status: ratio * utilizationTarget < 1 ? "near" : "met", detail };
+  return { ...tile, status: exceedsTarget(1 / ratio) ? "near" : "met", detail };
 }
 
 function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHeadline): MetricTile {

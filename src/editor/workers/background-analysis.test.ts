@@ -145,7 +145,7 @@ test("bands are computed only on request, and don't change the tiles' ranges", a
   const banded = await run({ ...likely, withBands: true }, healthy);
   expect(plain).not.toHaveProperty("0.value.journeys.0.band");
   expect(banded).toHaveProperty("0.value.journeys.0.band.0.p99Ms");
-  const notOnTiles = ["band", "availability", "maxPerSecond"];
+  const notOnTiles = ["band", "answeredRatio", "maxPerSecond"];
   const tileRanges = (responses: unknown) =>
     JSON.stringify(responses, (key, value) => (notOnTiles.includes(key) ? undefined : value));
   expect(tileRanges(banded)).toBe(tileRanges(plain));

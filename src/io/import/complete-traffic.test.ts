@@ -140,7 +140,7 @@ describe("one rate", () => {
   ])("in %s gives %j", (lines, rates) => expect(chart(lines).rates).toMatchObject(rates));
 });
 
-test("a worker behind an overloaded service is blocked, and not deadlocked", () => {
+test("a worker behind an overloaded service isn't deadlocked", () => {
   const variables = '{ REDIS_URL: "redis://redis", THUMBNAIL_URL: "http://thumbnail-daemon:7000" }';
   const { report } = answer(
     `services:
@@ -150,7 +150,11 @@ test("a worker behind an overloaded service is blocked, and not deadlocked", () 
   redis: { image: "redis:7" }`,
     { ratePerSecond: 5000 },
   );
-  expect(report.nodes.find(({ id }) => id === "worker")).toMatchObject({ waitsFor: "thumbnail-daemon" });
+  const daemon = report.nodes.find(({ id }) => id === "thumbnail-daemon");
+  const worker = report.nodes.find(({ id }) => id === "worker");
+  // The worker is too small for its own demand too, so it's a second cause.
+  expect([daemon?.state, worker?.state]).toEqual(["overloaded", "overloaded"]);
+  expect(worker?.completedPerSecond).toBeGreaterThan(0);
 });
 
 test("a text export keeps the traffic that was guessed for an import", () => {

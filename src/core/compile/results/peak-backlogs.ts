@@ -2,6 +2,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { queueCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { type FluidBacklog, fluidBacklog, type LoadPhase } from "#src/core/engine/queueing/fluid-backlog.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { findStationBursts, journeyLoadFractions, type StationBursts } from "#src/core/engine/solve/station-bursts.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
@@ -55,7 +56,7 @@ export function peakBacklogReporter(
     const demand = (prepared.unthrottled.arrivals[index] ?? 0) * solution.load;
     if (arrivalsPerSecond > demand * (1 + MAX_RETRY_FRACTION) || !Number.isFinite(offeredUtilization)) return null;
     const maxQueued = (station.queueLimit ?? Number.POSITIVE_INFINITY) * queueCountOf(station);
-    if (offeredUtilization <= 1) {
+    if (!saturates(offeredUtilization)) {
       const bursts = shortBursts()[index];
       const backlog = bursts == null ? null : fluidBacklog(shortBurstPhases(bursts, offeredUtilization));
       // Idle servers absorb a burst whose backlog would be shorter than one service time.

@@ -8,7 +8,7 @@ import { outermostPools } from "../pools/worker-pools.ts";
 import type { PreparedModel, WorkStep } from "../prepared-model.ts";
 import { stageBudget } from "../solver-budget.ts";
 import type { StationState } from "../station-types.ts";
-import type { Flows } from "./uncongested-flows.ts";
+import type { Flows } from "../uncongested-flows.ts";
 
 export interface NormalService {
   readonly meanServiceMs: number;

@@ -11,8 +11,8 @@ import { effectiveServers } from "../limits/saturation-loads.ts";
 import { withInstances } from "../pools/autoscaled-pools.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { stageBudget } from "../solver-budget.ts";
+import { type Flows, type OwnLimits, uncongestedFlows } from "../uncongested-flows.ts";
 import { type NormalService, normalServices } from "./normal-service.ts";
-import { type Flows, type OwnLimits, uncongestedFlows } from "./uncongested-flows.ts";
 
 /** The relative error of a rate that's solved for a fixed number of users. */
 const closedRateError = 1e-6;

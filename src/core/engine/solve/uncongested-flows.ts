@@ -1,8 +1,8 @@
 import type { CallSite, Limiter } from "#src/core/engine/model/analysis-model.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import type { PreparedModel } from "../prepared-model.ts";
-import { isUnsolved, type SolvedFlows, scaleTraffic, solveFlows } from "../solve-flows.ts";
-import { stageBudget } from "../solver-budget.ts";
+import type { PreparedModel } from "./prepared-model.ts";
+import { isUnsolved, type SolvedFlows, scaleTraffic, solveFlows } from "./solve-flows.ts";
+import { stageBudget } from "./solver-budget.ts";
 
 export type Flows = Pick<SolvedFlows, "traffic" | "conditions">;
 
