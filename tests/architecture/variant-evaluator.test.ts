@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
 import { readProjectFile, sourceFiles } from "./project-files.ts";
 
-const evaluator = ["src/core/what-if/relieved.ts", "src/core/what-if/scenario-analysis.ts", "src/core/what-if/variant.ts"];
+const evaluator = [
+  "src/core/what-if/relieved.ts",
+  "src/core/what-if/scenario-analysis.ts",
+  "src/core/what-if/variant.ts",
+];
 
 /** These files compile the design that the user opened or is importing. Other code calls `evaluateVariant`. */
 const entryPoints = [

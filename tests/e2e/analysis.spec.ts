@@ -93,7 +93,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   });
 });
 
-test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@quick" }, async ({ page }) => {
+test("a metric shows its formula, inputs, assumptions, and sources", async ({ page }) => {
   await openTemplate(page);
   await openSection(page, "Utilization by component");
   const utilizationButton = metricButton(page, "Redirect API", "utilization");

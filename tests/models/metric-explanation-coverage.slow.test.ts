@@ -73,6 +73,7 @@ const nonMetrics = {
   "journeys[].answeredRatio": "only decides the availability SLO",
   "edges[].connections.utilization": "only in JSON; views show demand",
   "edges[].link.utilization": "only in JSON; views show demand",
+  "cost.catchUpMonthlyCost": "only in JSON; views show the price of the fix",
   "verdict.overloadTimeout.ms": "set on the connection",
 } as const satisfies Partial<Record<MetricPath, string>>;
 const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));

@@ -116,3 +116,9 @@ describe("an overloaded design", () => {
     expect(relievedAnalysis(analysis, catalog, 0.001)).toBe(analysis);
   });
 });
+
+it.each(["twilio", "ses"])("raises the quota of %s exactly to the utilization target", (vendor) => {
+  const { analysis } = solve(sketchFrom(`apps writes 160/s -> kafka -> worker x20 -> ${vendor}`));
+  const { parts } = loadsAt(relievedAnalysis(analysis, catalog, 1), 1);
+  expect(parts.at(-1)?.demandUtilization).toBeCloseTo(0.7, 9);
+});

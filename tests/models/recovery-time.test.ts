@@ -83,8 +83,8 @@ describe("a message backlog", () => {
 });
 
 describe.each([
-  ["a circuit breaker", behindBreaker(45_000), 75_000, /(Full recovery takes|fully recovered after) 1\.25\smin/],
-  ["a queue", behindQueue(80), 150_000, /(Full recovery takes|fully recovered after) 2\.5\smin/],
+  ["a circuit breaker", behindBreaker(45_000), 75_000, /(full recovery takes|fully recovered after) 1\.25\smin/],
+  ["a queue", behindQueue(80), 150_000, /(full recovery takes|fully recovered after) 2\.5\smin/],
 ])("a 30 s failover behind %s", (_, text, expectedMs, pattern) => {
   const consequence = consequenceOf(text, "instance", "stock");
   const { report } = reportOf(text);

@@ -83,7 +83,7 @@ describe("a 15 s network partition", () => {
     expect(found.aftermath?.lastsMs).toBeCloseTo((1000 * 1800) / (3000 / 18 - 120), 3);
     expect(found.meetsRecoveryTime).toBe(false);
     expect(describeConsequence(designOf(shop({})), found).at(-1)).toMatch(
-      /^stock then takes 38\.6\ss to process its queued requests\. Full recovery takes 53\.6\ss, exceeding the 30\ss RTO\.$/,
+      /^stock then takes 38\.6\ss to process its queued requests\. Including the outage, full recovery takes 53\.6\ss, exceeding the 30\ss RTO\.$/,
     );
     // The time until the queue first empties has a standard deviation of 4 s.
     expect(Math.abs(present(found.recoveryMs) - present(simulatedMs(shop({}), 15_000, 90)))).toBeLessThan(10_000);

@@ -164,7 +164,10 @@ export function riskSections(all: readonly RiskEntry[]): readonly RiskSection[] 
   return (Object.keys(sectionTitles) as RiskSection["id"][])
     .map((id): RiskSection => {
       const entries = all.filter((entry) => sectionOf(entry) === id);
-      const note = id === "spofs" && count > entries.length ? `${count} single points of failure in total.` : null;
+      const note =
+        id === "spofs" && count > entries.length
+          ? `${count} single points of failure in total, with similar ones grouped.`
+          : null;
       return { id, title: sectionTitles[id], entries, note };
     })
     .sort(

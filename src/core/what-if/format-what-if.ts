@@ -350,7 +350,7 @@ export function describeRecoveryDelay(design: Design, consequence: Consequence):
   return recoveryMs === null
     ? [`${delayText}.`]
     : [
-        `${delayText}. Full recovery takes ${formatDurationMs(recoveryMs)}${formatRtoClause(design, consequence, recoveryMs)}.`,
+        `${delayText}. Including the outage, full recovery takes ${formatDurationMs(recoveryMs)}${formatRtoClause(design, consequence, recoveryMs)}.`,
       ];
 }
 

@@ -45,7 +45,7 @@ function neededFactors(analysis: PreparedAnalysis, solution: Solution): Readonly
     if (!isOverloaded(row)) continue;
     const resources = utilizationsOf(solved, node);
     // A rate limit that isn't the cause stays as it is.
-    if (row.limitBasis === undefined) resources.delete(limitKey(solved.compiled.model, node));
+    if (row.limitBasis === undefined) resources.delete(limitKey(row.id));
     const short = [...resources].filter(([, utilization]) => exceedsTarget(utilization));
     for (const [key, utilization] of short) factors.set(key, utilization / utilizationTarget);
     if (short.length === 0) for (const key of resources.keys()) factors.set(key, stormFactor);
@@ -59,5 +59,5 @@ function utilizationsOf({ compiled, demand }: SolvedDesign, node: number): Map<s
   for (const [index, station] of compiled.model.stations.entries())
     if (station.node === node)
       found.set(stationKey(compiled, station, index), demand.stations[index]?.utilization ?? 0);
-  return found.set(limitKey(compiled.model, node), limitDemandOf(compiled, demand, node)?.utilization ?? 0);
+  return found.set(limitKey(compiled.model.nodeIds[node]), limitDemandOf(compiled, demand, node)?.utilization ?? 0);
 }

@@ -59,7 +59,11 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
               {subject}
             </bdi>
           )}
-          {tile.exclusion && <bdi className={styles["journey"]}>{tile.exclusion} </bdi>}
+          {tile.exclusion && (
+            <bdi className={styles["journey"]} title={tile.exclusion}>
+              {tile.exclusion}{" "}
+            </bdi>
+          )}
           {spread && <span className={styles["range"]} style={bandOf(spread)} />}
           <VisuallyHidden>
             {likely} {statusLabels[status]}

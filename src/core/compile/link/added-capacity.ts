@@ -1,39 +1,32 @@
-import type { AnalysisModel, Limiter, Station } from "#src/core/engine/model/analysis-model.ts";
+import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 
 /** Identifies a node's rate limit or quota in `ScenarioState.relief`. */
-export function limitKey(model: AnalysisModel, node: number): string {
-  return `limit ${model.nodeIds[node]}`;
+export function limitKey(nodeId: string | undefined): string {
+  return `limit ${nodeId}`;
 }
 
 /** Identifies a station by IDs, so that the key also fits a subgraph or an edited design. */
 export function stationKey(compiled: CompiledDesign, { node, edge }: Station, index: number): string {
   const { model, stationsOfEdge, stationOfNode } = compiled;
-  if (edge === null) return stationOfNode[node] === index ? `servers ${model.nodeIds[node]}` : limitKey(model, node);
+  const id = model.nodeIds[node];
+  if (edge === null) return stationOfNode[node] === index ? `servers ${id}` : limitKey(id);
   const resource = stationsOfEdge.get(edge)?.link === index ? "link" : "pool";
   return `${resource} ${model.edgeIds[edge]}`;
 }
 
-/** Applies `ScenarioState.relief`. Instance counts and service times stay the same. */
+/** Applies `ScenarioState.relief`, with the same counts and service times. `addRateLimit` applies it to rate limits. */
 export function withAddedCapacity(compiled: CompiledDesign): CompiledDesign {
   const { model, state } = compiled;
   const { relief } = state;
   if (relief === undefined) return compiled;
-  const limitFactor = (node: number): number => relief.get(limitKey(model, node)) ?? 1;
   const stations = model.stations.map((station, index) => {
-    const factor = relief.get(stationKey(compiled, station, index));
+    const key = stationKey(compiled, station, index);
+    const factor = key === limitKey(model.nodeIds[station.node]) ? undefined : relief.get(key);
     return factor === undefined ? station : widenStation(station, factor);
   });
-  const limiters = model.limiters.map((limiter) => raiseLimit(limiter, limitFactor(limiter.node)));
-  const rateLimits = new Map(compiled.rateLimits);
-  for (const [node, ref] of rateLimits)
-    if (ref.type === "shaper") rateLimits.set(node, { ...ref, limit: raiseLimit(ref.limit, limitFactor(node)) });
-  return { ...compiled, model: { ...model, stations, limiters }, rateLimits };
-}
-
-function raiseLimit<Limit extends Pick<Limiter, "ratePerSecond" | "burst">>(limit: Limit, factor: number): Limit {
-  return { ...limit, ratePerSecond: limit.ratePerSecond * factor, burst: Math.ceil(limit.burst * factor) };
+  return { ...compiled, model: { ...model, stations } };
 }
 
 function widenStation(station: Station, minFactor: number): Station {

@@ -29,6 +29,7 @@ import {
 import { shardsBehind } from "../resolve/shard-routes.ts";
 import { standbyWaitMs, withInferredNetwork } from "../resolve/zone-placement.ts";
 import type { ScenarioState } from "../scenario.ts";
+import { limitKey } from "./added-capacity.ts";
 import { applyQueueBounds } from "./bounded-queues.ts";
 import { newConnectionFraction, withConnectionSetup } from "./connection-setup.ts";
 import { quotaSpeedup, withSupportedQuotas } from "./cpu-quotas.ts";
@@ -89,7 +90,7 @@ export function linkDesign(
   const nodeStations = buildNodeStations(resolved, state, layout, sharedCoresByNode);
   const stationOfNode = withSupportedQuotas(nodeStations, resolved, solver).map(add);
   for (const node of resolved.nodes) {
-    const limit = addRateLimit(node, unranked, limiters);
+    const limit = addRateLimit(node, unranked, limiters, state.relief?.get(limitKey(node.node.id)));
     if (limit !== null) rateLimits.set(node.index, limit);
   }
   for (const edge of resolved.edges) {

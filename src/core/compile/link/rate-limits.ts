@@ -16,23 +16,39 @@ export type RateLimitRef =
     }
   | { readonly type: "shaper"; readonly station: number; readonly limit: RateLimit };
 
-/** Adds the node's own rate limit to the model, or its vendor's quotas if they're tighter. */
-export function addRateLimit(node: ResolvedNode, stations: Station[], limiters: Limiter[]): RateLimitRef | null {
+/**
+ * Adds the node's own rate limit to the model, or its vendor's quotas if they're tighter.
+ * @param relief the factor that `ScenarioState.relief` raises the limit by
+ */
+export function addRateLimit(
+  node: ResolvedNode,
+  stations: Station[],
+  limiters: Limiter[],
+  relief = 1,
+): RateLimitRef | null {
+  const addQuota = (quota: AppliedQuota): number =>
+    limiters.push(raised(quotaLimiterOf(node.index, quota), relief)) - 1;
   const own = node.kind.rateLimit(node.rawSettings);
   const tightest = tightestQuota(node);
   if (tightest !== undefined && (own === null || maxRateOf(tightest) < own.ratePerSecond * (1 - 1e-9))) {
-    const limiter = limiters.push(quotaLimiterOf(node.index, tightest)) - 1;
+    const limiter = addQuota(tightest);
     const indexFor = (operation: Operation): number => {
       const quota = tightestQuota(node, operation) ?? tightest;
-      return quota === tightest ? limiter : limiters.push(quotaLimiterOf(node.index, quota)) - 1;
+      return quota === tightest ? limiter : addQuota(quota);
     };
     return { type: "limiter", limiter, byOperation: { read: indexFor("read"), write: indexFor("write") } };
   }
   if (own === null) return null;
-  const limiter = limiterOf(node.index, own);
+  const limit = raised(own, relief);
+  const limiter = limiterOf(node.index, limit);
   return limiter === null
-    ? { type: "shaper", station: stations.push(shaperOf(node.index, own)) - 1, limit: own }
+    ? { type: "shaper", station: stations.push(shaperOf(node.index, limit)) - 1, limit }
     : { type: "limiter", limiter: limiters.push(limiter) - 1 };
+}
+
+function raised<Limit extends Pick<Limiter, "ratePerSecond" | "burst">>(limit: Limit, factor: number): Limit {
+  if (factor === 1) return limit;
+  return { ...limit, ratePerSecond: limit.ratePerSecond * factor, burst: Math.ceil(limit.burst * factor) };
 }
 
 /** Returns the quota that runs out first, among those that count an operation or among all. */

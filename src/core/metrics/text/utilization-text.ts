@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { NodeReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { ComponentState } from "#src/core/results/component-state.ts";
 import { componentState } from "#src/core/results/component-state.ts";
-import { type NodeDemand } from "#src/core/results/loads-report.ts";
+import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import { formatCount, formatDurationMs, formatUtilization, inSentence } from "#src/core/util/format.ts";
 
 type Demand = Pick<NodeDemand, "demandUtilization" | "blockedBy">;

@@ -8,7 +8,7 @@ import {
 } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
-import { type GaugeState } from "#src/editor/widgets/charts/gauge.tsx";
+import type { GaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./shard-diagram.module.css";
 

@@ -42,7 +42,7 @@ export const rateLimitedRule: FailureRule<object> = {
       impact: `Demand is ${formatRateOf(demandPerSecond)}, and its quota is ${formatRateOf(ratePerSecond)}. ${effect}`,
       detection: `HTTP 429 responses from ${node.name}, and traffic above ${formatRateOf(utilizationTarget * ratePerSecond)}.`,
       response: "Back off according to Retry-After, and defer non-urgent calls.",
-      prevention: `Raise the quota to ${formatRateOf(Math.max(demandPerSecond, ratePerSecond) / utilizationTarget)}, cache responses, batch calls, or pace them with a queue.`,
+      prevention: "Raise the quota, cache responses, batch calls, or pace them with a queue.",
       ...node.quotaRemedy,
     };
   },
