@@ -202,6 +202,7 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
       ["films", /SLA caps upload availability/],
       ["pictures", /uploads (?:and downloads )?can be down/],
       ["post-cache", /can serve 9,000/],
+      ["page-cache", /With cold caches, they get 33×/],
       ["remote-cache", /can serve only 1,600/],
       ["machines", /cloud API is down/],
       ["plain-cache", /a cache failure overloads it/],
