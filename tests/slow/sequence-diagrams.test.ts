@@ -63,11 +63,11 @@ describe.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 2, full:
 
     it("use the overload color only for overloads", () => {
       for (const sequence of sequences().filter(({ items }) => items.length > 0))
-        for (const demandUtilization of [0.5, 2]) {
-          const nodes = report().nodes.map((node) => ({ ...node, demandUtilization }));
+        for (const state of ["ok", "overloaded"] as const) {
+          const nodes = report().nodes.map((node) => ({ ...node, state }));
           const layout = layoutSequence(open(), sequence, { showMetrics: true, nodes });
           const { body } = drawSequence(open(), layout, { theme: "light" });
-          expect(body.includes(palettes.light.overText)).toBe(demandUtilization > 1);
+          expect(body.includes(palettes.light.overText)).toBe(state === "overloaded");
         }
     });
 

@@ -25,15 +25,16 @@ function* brokenPromises(design: Design, load: number): Generator<string> {
   if (before.verdict.overloaded && fixes.length === 0) yield `no fix for: ${text}`;
   for (const [index, fix] of fixes.entries()) {
     const edit = edits[index] ?? "";
-    const isPriced = /\/month\.|no added cost\./.test(fix);
+    const withoutExclusion = fix.replace(/ \([^()]* not priced\)/, "");
+    const isPriced = /\/month\.|no added cost\./.test(withoutExclusion);
     if (edit === "") continue;
     const after = variantOf(editDesign(design, { text: edit }).design, load);
     const monthlyCost = Number(after.cost().monthlyTotal) - Number(before.cost.monthlyTotal);
     const price = isPriced ? inSentence(formatActionCost({ monthlyCost })) : "not priced";
-    if (!fix.includes(`, ${price}.`)) yield `${price}: ${fix}`;
+    if (!withoutExclusion.includes(`, ${price}.`)) yield `${price}: ${fix}`;
     if (/^Request (?:(?! and ).)*, saves /.test(fix)) yield `a quota saves money: ${fix}`;
     if (after.loads().some(isOverloaded) !== fix.includes("Still overloaded")) yield `wrong about overloads: ${fix}`;
-    const [, promised] = /: (\S+) utilization, /.exec(fix) ?? [];
+    const [, promised] = /: (\S+) utilization\b/.exec(fix) ?? [];
     const cause = withReplicaLoads(after.loads()).find(({ id }) => id === node);
     const actual = formatUtilization(cause?.demandUtilization);
     if (promised !== undefined && promised !== actual) yield `${actual}: ${fix}`;

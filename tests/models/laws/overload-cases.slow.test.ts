@@ -52,7 +52,7 @@ test.each([
 test("explains an overload only if it's within the quota", () => {
   const { design, points } = subjectOf(sketchFrom(stressedSketch(4).replace(/\nstaff.*/, "")));
   const details = points.slice(1, 3).map(({ report }) => leadSentence(design, report()).detail);
-  expect(details[0]).toMatch(/99\.5.*quota is 100.*too little room for bursts/);
+  expect(details[0]).toMatch(/99\.5.*quota is 100.*too little headroom for bursts/);
   expect(details[1]).toMatch(/199.*quota is 100\sreq\/s\. This fails no requests/);
 });
 
