@@ -38,7 +38,8 @@ test("dragging the load slider updates metrics and shows overload", async ({ pag
   expect(await boxOf(track), "Keep and Reset don't move the slider").toEqual(trackBox);
   await expect(bottleneck).toHaveAccessibleName(/overloaded/u);
   await expect(latency).toContainText("Overloaded");
-  await expect(page.getByText(/Redirect API is overloaded/).first()).toBeVisible();
+  // Redirect API saturates first, but every journey passes the gateway, so it fails the most requests.
+  await expect(page.getByText(/Edge gateway is overloaded/).first()).toBeVisible();
 
   for (let offset = 80; offset >= -80; offset -= 8) await page.mouse.move(x + offset, y);
   await page.mouse.up();
