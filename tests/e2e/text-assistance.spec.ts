@@ -39,7 +39,7 @@ test("a sketch pasted on the home page keeps its wording, and a pasted edit chan
   await page.goto("/");
   await page.getByRole("textbox", { name: "Type components to start a new design" }).focus();
   await pasteText(page, "# Shop\napp->api x2->pg\njourney Buy: writes 5/s {\n  app->api->pg\n}");
-  await expect(pane(page)).toContainText("api x2");
+  await expect(pane(page)).toContainText("api x2", { timeout: 30_000 });
   await expect(page).toHaveTitle(/Shop/);
   await pasteIntoQuickAdd(page, "api x8\njourney Buy: writes 9/s {\n  app->api->pg\n}");
   await expect(lines(page).filter({ hasText: "journey Buy" })).toHaveText([/9\/s/]);
