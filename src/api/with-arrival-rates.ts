@@ -22,12 +22,16 @@ export function withArrivalRates(analysis: PreparedAnalysis, report: SolverRepor
   const { reads } = operationRates(compiled, { ...demand, routines: solution.routines });
   const nodes = report.nodes.map((node, index): SolverNode => {
     const { rateLimit, cache } = node;
-    const askedPerSecond = limitArrivalsOf(compiled, solution, index);
+    const arrivals = limitArrivalsOf(compiled, solution, index);
     const readsPerSecond = reads[index] ?? 0;
     const quotas = quotaReports(compiled, solution, index);
     return {
       ...node,
-      rateLimit: rateLimit && { ...rateLimit, askedPerSecond, utilization: askedPerSecond / rateLimit.ratePerSecond },
+      rateLimit: rateLimit && {
+        ...rateLimit,
+        askedPerSecond: arrivals,
+        utilization: arrivals / rateLimit.ratePerSecond,
+      },
       ...(node.readsPerSecond !== undefined && { readsPerSecond }),
       ...(cache && { cache: { ...cache, readsPerSecond, missPerSecond: readsPerSecond * (1 - cache.hitRatio) } }),
       ...(node.quotas && quotas && { quotas }),

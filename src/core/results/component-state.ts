@@ -12,7 +12,7 @@ import type { LimitBasis } from "./verdict-report.ts";
  */
 export type ComponentState = "idle" | "ok" | "busy" | "overloaded" | "throttled" | "blocked" | "down";
 
-/** What a solver knows about a component, or about one resource such as a shard or a pool. */
+/** The load on a component, or on one resource such as a shard or a pool. */
 export interface StateFacts {
   /** Demand divided by capacity. */
   readonly utilization: number;

@@ -23,7 +23,7 @@ export interface CostReport {
   readonly doubledExcludes?: readonly string[];
   /** The part of the increase that today's overload needs. Only for JSON, because a fix has its own price. */
   readonly catchUpMonthlyCost: number;
-  /** The part that no journey uses, such as a standby region. With the journeys' costs, it adds up to the total. */
+  /** The cost of what no journey uses, such as a standby region. With the journeys' costs, it adds up to the total. */
   readonly idleMonthlyCost?: number;
   readonly lines: readonly CostLine[];
   /** One for each component whose billing mode, such as Spot, isn't modeled. */

@@ -18,7 +18,7 @@ import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../../support/sketches.ts";
-import { variantOf } from "../laws/subject.ts";
+import { variantOf } from "../result-properties/subject.ts";
 
 function solve(design: Design, load = 1) {
   const { analysis } = variantOf(design, load);

@@ -34,7 +34,7 @@ export function subjectOf(design: Design) {
 export type Subject = ReturnType<typeof subjectOf>;
 
 /** Yields a description of each violation. */
-export type Law = (subject: Subject) => Generator<string>;
+export type Property = (subject: Subject) => Generator<string>;
 
 /** The solver iterates to 1e-9, so a millionth is far above its noise and far below any displayed digit. */
 const noise = 1e-6;

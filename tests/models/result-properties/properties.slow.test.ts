@@ -1,14 +1,14 @@
-// Laws 1 to 5 of "The result" in docs/architecture.md, and law 8 within a report.
+// Properties 1 to 5 of "The result" in docs/architecture.md, and property 8 within a report.
 import { expect, test } from "vitest";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize, range, sampleOf } from "../../support/sample-size.ts";
 import { sketchFrom } from "../../support/sketches.ts";
-import * as editLaws from "./edit-laws.ts";
-import * as loadLaws from "./load-laws.ts";
+import * as editProperties from "./edit-properties.ts";
+import * as loadProperties from "./load-properties.ts";
 import { stressedSketch } from "./stressed-sketch.ts";
-import { type Law, subjectOf } from "./subject.ts";
+import { type Property, subjectOf } from "./subject.ts";
 
-const laws: Record<string, Law> = { ...loadLaws, ...editLaws };
+const properties: Record<string, Property> = { ...loadProperties, ...editProperties };
 
 const stressed = range(bySize({ small: 10, full: 120 })).map((index) => ({
   id: `stressed-${index + 1}`,
@@ -26,8 +26,10 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   "first-sketch": ["redundancyNeverHurts: relational-database replicasPerShard=1: max load 1.469 to 1.383"],
 };
 
-test.each(cases)("the laws hold for $id", ({ id, open }) => {
+test.each(cases)("the properties hold for $id", ({ id, open }) => {
   const subject = subjectOf(open());
-  const violations = Object.entries(laws).flatMap(([name, law]) => [...law(subject)].map((text) => `${name}: ${text}`));
+  const violations = Object.entries(properties).flatMap(([name, property]) =>
+    [...property(subject)].map((text) => `${name}: ${text}`),
+  );
   expect(violations).toEqual(exceptions[id] ?? []);
 });

@@ -10,7 +10,7 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import { differs, exceeds, type Subject, variantOf } from "./subject.ts";
 
-export function* partsAddUp({ points }: Subject): Generator<string> {
+export function* totalsAddUp({ points }: Subject): Generator<string> {
   for (const { label, report } of points) {
     const { journeys, nodes, edges, cost, verdict } = report();
     for (const { id, outcome, offeredPerSecond } of journeys) {
