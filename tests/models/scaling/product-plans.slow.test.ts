@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { unwrap } from "./forum.ts";
 
 const planOf = (sketch: string, load: number) => unwrap(computeScalingPlan(sketchFrom(sketch), catalog, { load }));
@@ -44,8 +45,8 @@ test("a search index on one node grows to three instead of getting a standby", (
 
 test("a recommended quota excludes the retries of rejected calls", () => {
   const design = sketchFrom("users writes 70/s -> api -> ses: 3 retries");
-  const { risks } = fullReportAt(unwrap(prepareAnalysis(design, catalog)), catalog, 1);
-  expect(risks.find(({ rule }) => rule === "external.rate-limited")?.prevention).toMatch(/quota to 100\sreq/);
+  const [fix] = leadFixes(solve(design));
+  expect(fix?.title).toMatch(/quota increase to 100\smessages/);
 });
 
 test("a later split adds no consumers for today's peak", () => {
