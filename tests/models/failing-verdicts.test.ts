@@ -255,3 +255,9 @@ it("names the timeout that turns a small overload into a total failure", () => {
   expect(detailOf(": timeout 2s, 2 retries")).toContain("and retries add load");
   expect(detailOf("")).not.toContain("time out");
 });
+
+it("doesn't blame an overload's failures on a rare timeout elsewhere", () => {
+  const { lead } = viewsOf(sketchFrom("users 5000/s -> api x2\napi -> stripe: 1%, timeout 1s"));
+  expect(lead.detail).toMatch(/20% of requests fail and 80% are slow/);
+  expect(lead.detail).not.toContain("time out");
+});

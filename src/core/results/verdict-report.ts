@@ -84,7 +84,7 @@ export interface Verdict {
   readonly collapse?: { readonly node: string; readonly meanSeconds: number };
   /** The journey with the highest unacceptable error rate, excluding outages and intentional rejections. */
   readonly failing?: { readonly journey: string; readonly errorRate: number; readonly timeout?: FailingTimeout };
-  /** Set if an overload fails requests, and timeouts cause most of those errors. */
+  /** Set if an overload fails requests, and timeouts cause most of those failures. */
   readonly overloadTimeout?: FailingTimeout;
   /** The consumers that fall behind, or whose messages run out of attempts. Largest rate first. */
   readonly messages?: readonly {

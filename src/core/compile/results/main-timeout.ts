@@ -4,12 +4,12 @@ import { descending, sumBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
-/** Returns the timeout that fails the most requests of a journey, unless most of its errors have another cause. */
+/** Returns the timeout that fails the most requests of a journey, unless most of its failures have another cause. */
 export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: string): FailingTimeout | undefined {
   const { model, resolved, callsOfEdge } = compiled;
   const index = model.journeyIds.indexOf(journeyId);
   const journey = solution.journeys[index];
-  if (journey === undefined) return undefined;
+  if (!journey?.outcome) return undefined;
 
   const timeoutRateOf = (call: number, timeoutMs: number): number => {
     const { routine = -1, networkMs = 0, proxy } = model.calls[call] ?? {};
@@ -37,6 +37,6 @@ export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: str
     return { timeout: { caller, callee, ms }, perSecond };
   });
   const totalPerSecond = sumBy(timeouts, ({ perSecond }) => perSecond);
-  if (totalPerSecond <= (journey.offeredPerSecond * journey.errorRate) / 2) return undefined;
+  if (totalPerSecond <= journey.outcome.failedPerSecond / 2) return undefined;
   return timeouts.sort(descending(({ perSecond }) => perSecond))[0]?.timeout;
 }
