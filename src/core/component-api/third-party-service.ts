@@ -91,7 +91,7 @@ export const thirdPartyTraits = {
   role: "external",
   cost: thirdPartyCost,
   serving: servingOf,
-  fixedInstances: "You can't add instances to a third-party service.",
+  fixedInstances: "You can't add instances to a third-party service. Request a higher quota, or call it less often.",
   reliability: (settings: ServingSettings) =>
     parallelReliability(settings, "Estimate: a typical 99.9% SLA with one-hour outages.", commonSlas),
 } as const;
