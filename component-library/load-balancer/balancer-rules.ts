@@ -1,7 +1,8 @@
-import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { downtimeMinutes, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
+import { formatDowntime } from "#src/core/component-api/rules/rule-helpers.ts";
 import { singlePointRule } from "#src/core/component-api/rules/single-point.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
@@ -14,7 +15,10 @@ export const singleBalancerRule = singlePointRule({
   advise(node) {
     // The provider of a managed load balancer runs it on many machines.
     if (isManaged(node) || node.metrics.units > 1) return null;
+    const downtime = formatDowntime(downtimeMinutes(node.metrics.availability));
     return {
+      impact: `If it goes down, every request through it fails. Expect ${downtime} of downtime per year, plus any maintenance.`,
+      detection: `Monitor the health of ${node.name} from outside its network.`,
       response: "Point the service's DNS record to another load balancer.",
       prevention: "Add a second instance with a shared IP address, or use DNS failover.",
       ...setInstancesFix(node, 2),

@@ -1,6 +1,7 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
+import type { CallSite } from "#src/core/engine/model/analysis-model.ts";
 import {
   type JourneyOutcome,
   type OutcomeChange,
@@ -29,13 +30,14 @@ export function shardErrorRates(
   { compiled, saturated }: SettledCascade,
 ): ReadonlyMap<string, number> | undefined {
   if (scope !== "instance" || analysis.compiled.state.failedInstances !== undefined) return undefined;
-  // An overload, an open breaker, or a failed health check also affects the requests for other shards.
-  const canSpread = compiled.model.calls.some(
-    ({ circuitBreaker, proxy }) =>
-      circuitBreaker !== null || proxy?.upstream.targets.some(({ dependencies }) => dependencies.length > 0),
-  );
-  if (canSpread || saturated.length > 0) return undefined;
+  if (compiled.model.calls.some(canSpreadErrors) || saturated.length > 0) return undefined;
   return analysis.loadIndependent.outages.details().singlePoints.find(({ node }) => node === target)?.errorRates;
+}
+
+/** An open breaker or a failed deep health check also affects requests that don't need the failed component. */
+export function canSpreadErrors({ circuitBreaker, proxy }: CallSite): boolean {
+  const targets = proxy?.upstream.targets ?? [];
+  return circuitBreaker !== null || targets.some(({ dependencies }) => dependencies.length > 0);
 }
 
 function resultOf({ model }: CompiledDesign, { journeys, routines }: Solution, id: string) {

@@ -28,10 +28,12 @@ export function mayOverload(node: NodeFacts, factor: number): boolean {
     // 0 × Infinity is NaN, so assume that overload is possible.
     if (saturates(scaledUtilization) || Number.isNaN(scaledUtilization)) return true;
   }
-  for (const caller of upstreamNodes(node)) {
-    if (isBlocking(caller) || caller.callees.some(({ connections }) => connections !== null)) return true;
-  }
-  return false;
+  return [...upstreamNodes(node)].some(holdsWhileWaiting);
+}
+
+/** Whether a slow call keeps one of the node's threads or pooled connections. */
+export function holdsWhileWaiting(node: NodeFacts): boolean {
+  return isBlocking(node) || node.callees.some(({ connections }) => connections !== null);
 }
 
 /** Returns the journeys that write to a node, with the fraction of their requests that reach it. */

@@ -186,15 +186,14 @@ export interface ChangedDesign {
   meetsLimits(): boolean;
 }
 
-export interface OutageFacts {
+/** `journeys` and `overloaded` list the worst first. */
+export interface OutageFacts extends Pick<OutageImpact, "journeys" | "overloaded"> {
   /** The impact as a clause, as the outage table states it. */
   readonly text: string;
   /** The fraction of requests that newly fail or wait in a backlog, by journey ID. */
   readonly harmed: ReadonlyMap<string, number>;
   /** The increase in failed requests. */
   readonly failedPerSecond: number;
-  /** Worst first. */
-  readonly overloaded: OutageImpact["overloaded"];
 }
 
 interface ChangedJourney {

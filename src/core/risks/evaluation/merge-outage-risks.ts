@@ -9,6 +9,7 @@ import { outageOf } from "../risk-failure.ts";
  * outage, its risk becomes that entry. It keeps its ID and advice, and gets the common title.
  */
 export function mergeOutageRisks(others: readonly Risk[], outages: readonly Risk[]): readonly Risk[] {
+  // A solved outage is found after the estimate from the structure, and replaces it.
   const unmerged = keyBy(outages, (risk) => risk.at[0]);
   const merged = others.map((risk): Risk => {
     const general = outageRules.has(risk.rule) ? unmerged.get(risk.at[0]) : undefined;

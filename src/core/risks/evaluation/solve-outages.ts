@@ -72,9 +72,13 @@ export function summarizeOutage(
   const demandOf = (id: string): number =>
     moreLoaded.find(({ node }) => node === id)?.arrivalsAfter ??
     required(itemById(report.nodes, id), id).demandPerSecond;
+  const harmed = harmedFractions(journeys);
   return {
     text: describeOutageImpact(resolved.design, consequence),
-    harmed: harmedFractions(journeys),
+    harmed,
+    journeys: journeys
+      .filter(isWorse)
+      .map(({ id, after }) => ({ id, errorRate: required(harmed.get(id), id), outcome: after })),
     failedPerSecond: addedFailuresPerSecond(consequence),
     overloaded: saturated
       .filter(({ blockedBy }) => blockedBy === undefined)

@@ -13,22 +13,13 @@ import {
   isManaged,
   mayOverload,
   requestFractionsOf,
-  requestRateOf,
   upstreamNodes,
 } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import {
-  formatDowntime,
-  formatNameList,
-  listNames,
-  nodeFix,
-  numericSetting,
-} from "#src/core/component-api/rules/rule-helpers.ts";
-import { describeSinglePoint, formatAffectedJourney, nearlyAll } from "#src/core/component-api/rules/single-point.ts";
+import { formatDowntime, formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -37,19 +28,23 @@ import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { isProviderRun, lacksSpare, stallsWork } from "#src/core/what-if/single-points.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
+import { hasBoundedBacklog, isRetriedUpstream, needsSolution } from "../evaluation/needs-solution.ts";
 import { isSetToOne, mayBeBuffered } from "../evaluation/severity.ts";
 import { harmsRequests, solveOutages, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
-import { isMarginalRate } from "../evaluation/user-impact.ts";
+import { describeSinglePoint, formatFailureTitle, formatSubject } from "./outage-text.ts";
 
 /** Finds the components that a journey can't do without, from the design's structure alone. */
 const noRedundancy: StructuralRule = {
   id: "structure.single-point-of-failure",
   waitsForReview: false,
   source: "Barlow and Proschan 1975, Statistical Theory of Reliability: minimal cut sets.",
-  check: (context) =>
-    context.analysis.loadIndependent.outages.details().singlePoints.map((point) => describeDependency(context, point)),
+  check: (context) => singlePointsOf(context).map((point) => describeDependency(context, point)),
 };
+
+function singlePointsOf({ analysis }: StructureContext): readonly SinglePoint[] {
+  return analysis.loadIndependent.outages.details().singlePoints;
+}
 
 /** Says why a component has no redundancy, and what to do about it. Without a component, it's a zone or region. */
 function adviceFor(node: NodeFacts | undefined) {
@@ -84,18 +79,14 @@ function adviceFor(node: NodeFacts | undefined) {
   };
 }
 
-function missingRedundancyOf(
-  { resolved, design, report }: StructureContext,
-  id: string,
-  journeys: OutageImpact["journeys"],
-): OutageImpact {
+function missingRedundancyOf({ resolved, design, report }: StructureContext, id: string): OutageImpact {
   const component = itemById(design.nodes, id);
   const { partitions = 1, units = 1 } = component?.metrics ?? {};
   const hasSla = component && isManaged(component);
   const downtimeMinutesPerYear = downtimeMinutes(itemById(report.nodes, id)?.availability ?? 1);
   return {
     unit: hasSla ? "component" : partitions > 1 ? "shard" : units > 1 ? "instance" : "component",
-    journeys,
+    journeys: [],
     overloaded: [],
     downtimeMinutesPerYear,
     ...(isProviderRun(resolved, id) && { isManaged: true }),
@@ -103,62 +94,50 @@ function missingRedundancyOf(
   };
 }
 
-function describeDependency(context: StructureContext, { node: id, errorRates }: SinglePoint): StructuralFinding {
-  const { design, report } = context;
-  const metrics = required(itemById(report.nodes, id), "single point of failure");
-  const component = itemById(design.nodes, id);
-  const { journeys, ...text } = describeSinglePoint(
-    design,
-    context.nameOf(id),
-    metrics.availability,
-    errorRates,
-    component,
-  );
-  const outage = missingRedundancyOf(context, id, journeys);
+/** @param solved the journeys of the outage table's row, which replace those from the structure */
+function describeDependency(
+  context: StructureContext,
+  { node: id, errorRates }: SinglePoint,
+  solved?: Pick<OutageImpact, "journeys" | "overloaded">,
+): StructuralFinding {
+  const metrics = required(itemById(context.report.nodes, id), "single point of failure");
+  const { availability } = metrics;
+  const component = itemById(context.design.nodes, id);
+  const journeys = [...errorRates]
+    .map(([journey, errorRate]) => ({ id: journey, errorRate }))
+    .sort(descending(({ errorRate }) => errorRate));
+  const outage = { ...missingRedundancyOf(context, id), journeys, ...solved };
   return {
-    ...text,
+    ...describeSinglePoint(context, id, availability, outage),
     nodes: [id],
+    // Availability comes from the structure, so the error budget does too.
     budgetImpact: fails(component ? expectedDowntimeMinutes(metrics) : outage.downtimeMinutesPerYear, errorRates),
-    title: formatTitle(context, id, outage),
     singlePointOfFailure: outage,
-    evidence: { ...text.evidence, ...(component && isSetToOne(component) && { instances: 1 }) },
+    evidence: {
+      availability,
+      journeysLost: outage.journeys.length,
+      ...(component && isSetToOne(component) && { instances: 1 }),
+    },
     ...adviceFor(component),
   };
 }
 
-const minTitleFraction = 0.1;
-
-const formatSubject = (name: string, { unit }: OutageImpact): string =>
-  `${name}${unit === "component" ? "" : ` ${unit}`} outage`;
-
-/** Every outage that fails requests has this title, whichever rule explains it. */
-function formatTitle({ design, nameOf }: StructureContext, id: string, outage: OutageImpact): string {
-  const subject = formatSubject(nameOf(id), outage);
-  const [overloaded] = outage.overloaded;
-  if (overloaded !== undefined)
-    return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
-  const offered = requestRateOf(design);
-  const failing = outage.journeys.map((journey) => ({
-    ...required(itemById(design.journeys, journey.id), "journey"),
-    ...journey,
-  }));
-  const fraction = offered === 0 ? 1 : sumBy(failing, (each) => each.errorRate * each.offeredPerSecond) / offered;
-  // A nightly job is named only if nothing busier fails.
-  const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
-  const journeys = busy.length > 0 ? busy : failing;
-  const [worst] = journeys;
-  const overall = `fails ${fraction > nearlyAll ? "all" : `${formatShare(fraction)} of`} requests`;
-  if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
-  // A percentage of all requests would understate the outage of a whole journey.
-  const down = journeys.filter(({ errorRate }) => errorRate > nearlyAll);
-  if (down.length > 0 && down.length < design.journeys.length) {
-    const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : listNames(down);
-    const failsOthers = journeys.length > down.length && fraction >= minTitleFraction;
-    return `${subject} takes down ${listed}${failsOthers ? `, and ${overall}` : ""}`;
-  }
-  return journeys.length === 1 || fraction < minTitleFraction
-    ? `${subject} fails ${formatAffectedJourney(worst.name, worst.errorRate)}`
-    : `${subject} ${overall}`;
+/** Replaces the findings of `noRedundancy` wherever the outage table can have other numbers. */
+function solveDependencies(context: StructureContext): ReturnType<StructuralRule["check"]> {
+  const { analysis, design } = context;
+  const points = singlePointsOf(context).filter((point) => needsSolution(context, point));
+  const byNode = keyBy(points, ({ node }) => node);
+  const outages = listOutages(analysis).filter(({ isLeast, target }) => isLeast && byNode.has(target));
+  return solveOutages(context, outages, (consequence) => {
+    const point = required(byNode.get(consequence.loss.target), "single point of failure");
+    const { journeys, overloaded } = summarizeOutage(context, consequence);
+    if (journeys.length > 0) return describeDependency(context, point, { journeys, overloaded });
+    // The solvers draw a retry's percentage calls again, which can hide nearly all errors.
+    const node = itemById(design.nodes, point.node);
+    if (node === undefined || !isRetriedUpstream(node)) return null;
+    const finding = describeDependency(context, point);
+    return { ...finding, title: `${finding.title}, unless retries avoid it` };
+  });
 }
 
 /**
@@ -171,7 +150,7 @@ const insufficientRedundancy: StructuralRule = {
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures.",
   check: (context) => {
     const { analysis, design } = context;
-    const known = new Set(analysis.loadIndependent.outages.details().singlePoints.map(({ node }) => node));
+    const known = new Set(singlePointsOf(context).map(({ node }) => node));
     const outages = listOutages(analysis).filter(
       ({ isLeast, scope, target, zoneLosses }) =>
         isLeast &&
@@ -229,7 +208,7 @@ function describeStall(context: StructureContext, consequence: Consequence): Str
   const stalled = backlogs.flatMap(({ node }) => (node === id ? [] : nameOf(node)));
   // One consumer suggests that its work can wait. A pool of them that depends on one instance doesn't.
   const isMainWork = stalled.length > 0 || 2 * growthPerSecond >= report.load * peakRateOf(report);
-  const outage = missingRedundancyOf(context, id, []);
+  const outage = missingRedundancyOf(context, id);
   return {
     nodes: [id],
     budgetImpact: degrades(expectedDowntimeMinutes(metrics), requestFractionsOf(visits)),
@@ -264,18 +243,11 @@ function mayFailRequests(node: NodeFacts | undefined, scope: Outage["scope"]): b
   return busiest >= riskyUtilization * (1 - lostFraction);
 }
 
-function hasBoundedBacklog({ role, settings }: NodeFacts): boolean {
-  return role === "broker" && typeof settings["maxMessages"] === "number";
-}
-
 function describeFailingOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
   const { resolved, design, report, nameOf } = context;
   const { target, scope, repairMs } = consequence.loss;
-  const { text, harmed, failedPerSecond, overloaded } = summarizeOutage(context, consequence);
+  const { text, harmed, journeys, failedPerSecond, overloaded } = summarizeOutage(context, consequence);
   const component = itemById(design.nodes, target);
-  const journeys = consequence.journeys
-    .filter(({ id }) => harmed.has(id))
-    .map(({ id, after }) => ({ id, errorRate: harmed.get(id) ?? 0, outcome: after }));
   const mtbfHours = component === undefined ? null : numericSetting(component, "mtbfHours");
   const minutesPerYear =
     scope === "instance" && mtbfHours !== null
@@ -289,20 +261,23 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     downtimeMinutesPerYear: minutesPerYear,
     summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatUtilization(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
   };
-  const { design: document } = resolved;
+  const name = nameOf(target);
+  const overloads = worst && (worst.id === target ? "the rest" : nameOf(worst.id));
   return {
     nodes: [target, ...overloaded],
     at: [target],
     budgetImpact: fails(minutesPerYear, harmed),
-    title: formatTitle(context, target, outage),
+    title: overloads
+      ? `${formatSubject(name, outage)} overloads ${overloads}`
+      : formatFailureTitle(design, name, outage),
     outageUnderLoad: outage,
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
-    impact: [...describeLoadImpact(document, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),
-    detection: `Failed health checks on ${nameOf(target)}, followed by a rising error rate.`,
-    response: `Shed load until ${nameOf(target)} is back.`,
+    impact: [...describeLoadImpact(resolved.design, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),
+    detection: `Failed health checks on ${name}, followed by a rising error rate.`,
+    response: `Shed load until ${name} is back.`,
     prevention:
       worst === undefined
-        ? `Add redundancy to ${nameOf(target)}, or give its callers a fallback.`
+        ? `Add redundancy to ${name}, or give its callers a fallback.`
         : `Add enough capacity to ${nameOf(worst.id)} to absorb the failure.`,
     ...(component === undefined ? {} : fixFor(component, scope)),
   };
@@ -325,7 +300,8 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
 
 export const singlePointRules: readonly StructuralRule[] = [
   noRedundancy,
-  // A separate check, so that the first one reports without waiting for a solution.
+  // Separate checks, so that the first one reports without waiting for a solution.
+  { ...noRedundancy, check: solveDependencies },
   { ...noRedundancy, check: stalledWorkCheck(({ role }) => role !== "server") },
   singleConsumer,
   insufficientRedundancy,
