@@ -4,16 +4,46 @@ import { operationRates } from "#src/core/compile/results/operation-rates.ts";
 import { quotaReports } from "#src/core/compile/results/priority-quota-reports.ts";
 import { limitArrivalsOf } from "#src/core/compile/results/rate-limit-report.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { Evidence } from "#src/core/results/finding.ts";
 import type { SolverNode, SolverReport } from "#src/core/results/solver-report.ts";
+import { withoutIntendedRejections } from "#src/core/risks/rules/load-rules.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 
-/** The fields of the affected node that a rule's evidence repeats. */
-const evidenceFields: Readonly<Record<string, readonly ("arrivalsPerSecond" | "offeredUtilization")[]>> = {
-  "structure.saturated": ["arrivalsPerSecond"],
-  "retries.unstable": ["arrivalsPerSecond"],
-  "node.rejects": ["arrivalsPerSecond", "offeredUtilization"],
-  "structure.push-overload": ["arrivalsPerSecond", "offeredUtilization"],
+type EvidenceSource = (node: SolverNode, evidence: Evidence, analysis: PreparedAnalysis) => Evidence;
+
+const arrivalsOf: EvidenceSource = ({ arrivalsPerSecond }) => ({ arrivalsPerSecond });
+
+/**
+ * The evidence that counts arrivals in released JSON, by rule. Only rules that quote today's load need it. The others
+ * assume that an overload is fixed, so their demand does arrive.
+ */
+const releasedEvidence: Readonly<Record<string, EvidenceSource>> = {
+  "structure.saturated": arrivalsOf,
+  "retries.unstable": arrivalsOf,
+  "queue.consumer-lag": arrivalsOf,
+  "structure.push-overload": ({ arrivalsPerSecond, offeredUtilization }) => ({ arrivalsPerSecond, offeredUtilization }),
+  "node.rejects": (node, _, analysis) => {
+    const { arrivalsPerSecond, offeredUtilization } = node;
+    const { rejectedPerSecond } = withoutIntendedRejections(analysis, { ...node, demandPerSecond: arrivalsPerSecond });
+    const share = ratioOrZero(rejectedPerSecond, arrivalsPerSecond);
+    return { arrivalsPerSecond, offeredUtilization, rejectedPerSecond, share };
+  },
+  "node.near-rate-limit": ({ rateLimit }) => ({ askedPerSecond: required(rateLimit, "rate limit").askedPerSecond }),
+  "external.rate-limited": ({ rateLimit }) => {
+    const { askedPerSecond, rejectedPerSecond } = required(rateLimit, "quota");
+    const shareRefused = ratioOrZero(rejectedPerSecond, askedPerSecond);
+    return { callsPerSecond: askedPerSecond, refusedPerSecond: rejectedPerSecond, shareRefused };
+  },
+  "gateway.rate-limit": ({ rateLimit }) => {
+    const { askedPerSecond, rejectedPerSecond } = required(rateLimit, "rate limit");
+    return { askedPerSecond, rejectedPerSecond, shareRejected: ratioOrZero(rejectedPerSecond, askedPerSecond) };
+  },
+  "storage.throttling": ({ offeredUtilization }, { limitPerSecond }) => ({
+    askedPerSecond: offeredUtilization * Number(limitPerSecond),
+    shareRefused: Math.max(0, 1 - 1 / offeredUtilization),
+  }),
 };
 
 /** Views read these fields as demand. In released JSON, they're the traffic that arrives with today's capacity. */
@@ -42,9 +72,10 @@ export function withArrivalRates(analysis: PreparedAnalysis, report: SolverRepor
     bytesPerSecond: edgeByteRate(compiled, solution, required(compiled.resolved.edges[index], "edge")),
   }));
   const risks = report.risks.map((risk): Risk => {
-    const node = itemById(nodes, risk.nodes[0]);
-    const entries = node && evidenceFields[risk.rule]?.map((field) => [field, node[field]]);
-    return entries ? { ...risk, evidence: { ...risk.evidence, ...Object.fromEntries(entries) } } : risk;
+    // A broker's consumer lag is about its consumer.
+    const node = itemById(nodes, risk.at[risk.rule === "queue.consumer-lag" ? 1 : 0]);
+    const released = node && releasedEvidence[risk.rule]?.(node, risk.evidence, analysis);
+    return released ? { ...risk, evidence: { ...risk.evidence, ...released } } : risk;
   });
   return { ...report, nodes, edges, risks };
 }

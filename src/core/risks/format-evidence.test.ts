@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { formatEvidenceLabel, formatEvidenceValue } from "./format-evidence.ts";
 
 test.each([
-  ["arrivalsPerSecond", 1200, "Arrivals", "1,200/s"],
+  ["demandPerSecond", 1200, "Demand", "1,200/s"],
+  ["failedPerSecond", 20, "Additional failed requests", "20/s"],
   ["waitMsP99", 12, "Wait p99", "12 ms"],
   ["utilization", 0.78, "Utilization", "78%"],
   ["availability", 0.9995, "Availability (outages only)", "99.95%"],

@@ -33,7 +33,7 @@ export function formatEvidenceValue(name: string, value: number | string | null)
 /** Labels for keys that don't read well as text. The keys appear in JSON output, so they can't be renamed. */
 const labelsByKey: Readonly<Record<string, string>> = evidenceLabels;
 
-/** Converts a key to a label without its unit: "arrivalsPerSecond" becomes "Arrivals". */
+/** Converts a key to a label without its unit: "capacityPerSecond" becomes "Capacity". */
 export function formatEvidenceLabel(name: string): string {
   const customLabel = labelsByKey[name];
   if (customLabel !== undefined) return customLabel;

@@ -73,8 +73,8 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
       : "Retries keep it down after a short stall";
   },
   "structure.saturated": (read) =>
-    (read("arrivalsPerSecond") ?? 0) > (read("capacityPerSecond") ?? Number.POSITIVE_INFINITY)
-      ? `Gets ${formatRateOf(read("arrivalsPerSecond"))}, can serve ${formatRateOf(read("capacityPerSecond"))}`
+    (read("demandPerSecond") ?? 0) > (read("capacityPerSecond") ?? Number.POSITIVE_INFINITY)
+      ? `Gets ${formatRateOf(read("demandPerSecond"))}, can serve ${formatRateOf(read("capacityPerSecond"))}`
       : null,
   "structure.shared-coordinator": () => "Most requests can't succeed without it",
   "structure.shared-disk": () => "Heavy I/O from one slows down the other",

@@ -41,6 +41,18 @@ test("JSON evidence of a retry storm counts the retries", () => {
   expect(storm?.evidence["arrivalsPerSecond"]).toBeCloseTo(3 * 3990, 0);
 });
 
+test("JSON evidence of a quota counts the calls that get past an overload, and the editor's has the demand", () => {
+  const { analysis, report } = solve(sketchFrom("users writes 4000/s -> api x1\napi -> stripe: 10%"));
+  const evidenceOf = ({ risks }: typeof report) => risks.find(({ rule }) => rule === "external.rate-limited")?.evidence;
+  const ratesOf = (calls: number) => ({
+    callsPerSecond: expect.closeTo(calls, 0),
+    refusedPerSecond: expect.closeTo(calls - 100, 0),
+    shareRefused: expect.closeTo(1 - 100 / calls),
+  });
+  expect(evidenceOf(report)).toMatchObject(ratesOf(400));
+  expect(evidenceOf(withArrivalRates(analysis, report))).toMatchObject(ratesOf(200));
+});
+
 test.each([
   ["2ms", 1],
   ["2s", 0],

@@ -21,7 +21,7 @@ function sharedRuleCases(kind: string): Readonly<Record<string, RuleCase>> {
     // With 1 message/s of headroom, the 5,940 messages from a one-minute outage take 99 minutes to drain.
     "queue.consumer-lag": {
       fires: brokerDesign(kind, {}, serves(10), 99),
-      evidence: { arrivalsPerSecond: 99, capacityPerSecond: 100, backlogAfterMinute: 5940, drainMs: 5_940_000 },
+      evidence: { demandPerSecond: 99, capacityPerSecond: 100, backlogAfterMinute: 5940, drainMs: 5_940_000 },
       silent: brokerDesign(kind, {}, serves(10), 90),
     },
     "queue.duplicates": {

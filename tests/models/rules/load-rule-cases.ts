@@ -43,7 +43,7 @@ const withCache = (isCalled: boolean) =>
 export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
   "structure.saturated": {
     fires: singleService(120),
-    evidence: { arrivalsPerSecond: 120, capacityPerSecond: 100, backlogGrowthPerSecond: 20 },
+    evidence: { demandPerSecond: 120, capacityPerSecond: 100, backlogGrowthPerSecond: 20 },
     silent: singleService(99),
   },
   // One server with one queue slot at 50% load rejects ¼ / (1 + ½ + ¼) of requests.

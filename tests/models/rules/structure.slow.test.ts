@@ -348,7 +348,7 @@ const cases: Readonly<Record<string, RuleCase>> = {
         ratePerSecond: 125,
       },
     ),
-    evidence: { arrivalsPerSecond: 125, capacityPerSecond: 100, offeredUtilization: 1.25 },
+    evidence: { demandPerSecond: 125, capacityPerSecond: 100, demandUtilization: 1.25 },
     silent: directDesign(
       [
         ["topic", "pub-sub"],

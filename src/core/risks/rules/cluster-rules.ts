@@ -115,7 +115,7 @@ export const pushOverload = nodeRule({
       nodes: topics,
       budgetImpact: failsConstantly(lost),
       title: `${node.name} is overloaded by messages from ${listNames(topics)}`,
-      evidence: { arrivalsPerSecond: demandPerSecond, capacityPerSecond, offeredUtilization: demandUtilization },
+      evidence: { demandPerSecond, capacityPerSecond, demandUtilization },
       impact: `It receives ${formatRateOf(demandPerSecond, "messages")} and can process ${formatRate(capacityPerSecond)}. Pushed messages aren't buffered.`,
       detection: `Deliveries to ${node.name} are rejected or time out.`,
       response: "Pause the subscription, and replay the missed messages later.",

@@ -37,8 +37,8 @@ function rejectsNoticeably(node: NodeReport): boolean {
 }
 
 /** Excludes intentional rejections: unauthorized requests, blocked attacks, and users over their quota. */
-function withoutIntendedRejections(design: DesignFacts, node: NodeReport): NodeReport {
-  const settings = itemById(design.nodes, node.id)?.settings;
+export function withoutIntendedRejections({ compiled }: PreparedAnalysis, node: NodeReport): NodeReport {
+  const settings = compiled.resolved.nodeById.get(node.id)?.settings;
   const ratio = settings?.["unauthorizedRatio"] ?? settings?.["blockedRatio"] ?? 0;
   const overQuota = sumBy(node.quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
   const intended = Math.min(node.rejectedPerSecond, overQuota + Number(ratio) * (node.demandPerSecond - overQuota));
@@ -102,7 +102,7 @@ export const saturated: StructuralRule = {
         const isPooler = context.resolved.nodeById.get(node.id)?.expectations.pooling !== undefined;
         if (hasOverloadedEdge && (isPooler || !saturates(node.demandUtilization))) return false;
         if (node.saturatedBy?.resource === "servers") return true;
-        return !reportsRejections(context, withoutIntendedRejections(context.design, node));
+        return !reportsRejections(context, withoutIntendedRejections(context.analysis, node));
       })
       .map((node) => overloadFinding(context, node)),
 };
@@ -118,7 +118,7 @@ function overloadFinding(context: StructureContext, node: NodeReport): Structura
     budgetImpact: fails(backloggedFraction * minutesPerAverageYear),
     title: `${name} is overloaded${drainMs === null ? "" : " during peaks"}`,
     evidence: {
-      arrivalsPerSecond: quoted.demandPerSecond,
+      demandPerSecond: quoted.demandPerSecond,
       capacityPerSecond: quoted.capacityPerSecond,
       askedUtilization: quoted.demandUtilization,
       backlogGrowthPerSecond: node.backlogGrowthPerSecond,
@@ -201,7 +201,7 @@ export const rejects: StructuralRule = {
   check: (context) => {
     const { design, report, nameOf } = context;
     return report.nodes
-      .map((node) => withoutIntendedRejections(design, node))
+      .map((node) => withoutIntendedRejections(context.analysis, node))
       .filter((node) => reportsRejections(context, node))
       .map((node) => {
         const fraction = isMostlyRateLimited(node) ? limitedFractionOf(node) : rejectedFractionOf(node);
@@ -217,9 +217,9 @@ export const rejects: StructuralRule = {
           title: `${nameOf(node.id)} ${isOverloaded(node) ? "is overloaded" : "rejects requests"}`,
           evidence: {
             rejectedPerSecond,
-            arrivalsPerSecond: node.demandPerSecond,
+            demandPerSecond: node.demandPerSecond,
             share: fraction,
-            offeredUtilization: node.demandUtilization,
+            demandUtilization: node.demandUtilization,
           },
           impact: `${describeDemand(report, node)} ${describeRedelivery(design, node.id) ?? effects.join(" ")}`,
           detection: `${nameOf(node.id)} rejects more than ${formatPercent(minRejectedFraction)} of requests.`,
@@ -245,7 +245,7 @@ export const highUtilization: StructuralRule = {
   check: (context) => {
     const { analysis, design, nameOf } = context;
     return design.nodes
-      .filter((node) => isAboveUtilizationTarget(design, node) && !isLimitedByServerPool(analysis, node))
+      .filter((node) => isAboveUtilizationTarget(analysis, node) && !isLimitedByServerPool(analysis, node))
       .filter(({ today }) => today.limitBasis === undefined)
       .map(({ today, metrics }): NodeReport => ({ ...today, waitMs: metrics.waitMs }))
       .map((node) => ({
@@ -270,10 +270,10 @@ export const highUtilization: StructuralRule = {
 export const nearRateLimit = nodeRule({
   id: "node.near-rate-limit",
   source: "Nygard 2018, Release It!: service limits are a form of capacity.",
-  check(node, { design }) {
+  check(node, { analysis }) {
     const { name, today, quotaRemedy } = node;
     const { rateLimit, headroom, demandUtilization, demandPerSecond, limitBasis } = today;
-    if (rateLimit === null || limitBasis === undefined || !isAboveUtilizationTarget(design, node)) return null;
+    if (rateLimit === null || limitBasis === undefined || !isAboveUtilizationTarget(analysis, node)) return null;
     const limitPerSecond = rateLimit.ratePerSecond;
     return {
       budgetImpact: fails(minutesAboveLoad(headroom ?? Number.POSITIVE_INFINITY)),
@@ -288,7 +288,7 @@ export const nearRateLimit = nodeRule({
   },
 });
 
-function isAboveUtilizationTarget(design: DesignFacts, { today }: NodeFacts): boolean {
-  const isReported = isOverloaded(today) || rejectsNoticeably(withoutIntendedRejections(design, today));
+function isAboveUtilizationTarget(analysis: PreparedAnalysis, { today }: NodeFacts): boolean {
+  const isReported = isOverloaded(today) || rejectsNoticeably(withoutIntendedRejections(analysis, today));
   return exceedsTarget(today.demandUtilization) && !isReported;
 }

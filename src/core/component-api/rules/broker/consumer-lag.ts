@@ -18,17 +18,10 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: slow consumers.",
   check({ node, design }) {
     return consumersOf(node).flatMap(({ to }): readonly Finding[] => {
-      const {
-        backlog,
-        demandPerSecond: arrivalsPerSecond,
-        capacityPerSecond,
-        instancesNeeded,
-        waitsFor,
-        blockedBy,
-      } = to.metrics;
+      const { backlog, demandPerSecond, capacityPerSecond, instancesNeeded, waitsFor, blockedBy } = to.metrics;
       if (backlog === null || capacityPerSecond === null) return [];
       const { growthPerSecond, outageMinute } = backlog;
-      const isBacklogGrowing = growthPerSecond > 1e-6 * arrivalsPerSecond;
+      const isBacklogGrowing = growthPerSecond > 1e-6 * demandPerSecond;
       if (!isBacklogGrowing && (outageMinute.drainMs === null || outageMinute.drainMs <= maxDrainMs)) return [];
       // More consumers wouldn't help, and a nearly saturated dependency has its own finding.
       if (!isBacklogGrowing && backlog.limitedBy !== undefined) return [];
@@ -49,14 +42,14 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
             minutesPerYear: isBacklogGrowing ? minutesPerAverageYear : (outageMinute.drainMs ?? 0) / 60_000,
           },
           evidence: {
-            arrivalsPerSecond,
+            demandPerSecond,
             capacityPerSecond,
             backlogGrowthPerSecond: growthPerSecond,
             backlogAfterMinute: outageMinute.backlog,
             drainMs: outageMinute.drainMs,
           },
           impact: isBacklogGrowing
-            ? `The queue receives ${formatRateOf(arrivalsPerSecond, "messages")}, but consumers handle ${formatRateOf(arrivalsPerSecond - growthPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
+            ? `The queue receives ${formatRateOf(demandPerSecond, "messages")}, but consumers handle ${formatRateOf(demandPerSecond - growthPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
             : `A one-minute consumer outage leaves a backlog of ${formatCount(Math.round(outageMinute.backlog))} messages, which takes ${formatDurationMs(outageMinute.drainMs)} to drain.`,
           detection: `Oldest message age and queue depth in ${node.name} rising for five minutes.`,
           response:
