@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
@@ -62,6 +63,8 @@ export interface StationSolution {
   readonly utilization: number;
   /** Whether any unbounded queue's load is at or above its capacity. */
   readonly saturated: boolean;
+  /** If only some queues are saturated, such as a hot shard, this is the steady state of the others. */
+  readonly otherQueues?: StationSolution | undefined;
   /** Probability that an accepted request waits. 1 if the station is saturated. */
   readonly waitProbability: number;
   readonly rejectedFraction: number;
@@ -196,6 +199,7 @@ function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationS
     offeredUtilization: (arrivalRatePerSecond * serviceSeconds) / sustained,
     utilization: Math.min(1, busy / totalServers),
     saturated,
+    otherQueues: saturated ? summarizeUnsaturated(load, groups) : undefined,
     waitProbability: accepted === 0 ? 0 : Math.min(1, delayed / accepted),
     rejectedFraction: Math.min(1, rejected / arrivalRatePerSecond),
     abandonedFraction: Math.min(1, abandoned / arrivalRatePerSecond),
@@ -212,6 +216,12 @@ function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationS
     isProcessorSharing: load.discipline === "processor-sharing",
     exactness: lowestAccuracy(groups),
   };
+}
+
+function summarizeUnsaturated(load: StationLoad, groups: readonly SolvedQueues[]): StationSolution | undefined {
+  const others = groups.filter(({ solution }) => solution !== null);
+  const arrivalRatePerSecond = sumBy(others, ({ ratePerSecond }) => ratePerSecond);
+  return arrivalRatePerSecond > 0 ? summarize({ ...load, arrivalRatePerSecond }, others) : undefined;
 }
 
 /**

@@ -30,6 +30,7 @@ export function withPriorityRanks(
     ...aggregate,
     exactness: accuracy,
     saturated: distribution === null,
+    otherQueues: undefined,
     meanWaitMs: distribution?.meanMs ?? null,
     waitDistribution: distribution,
     servedWaitDistribution: distribution,

@@ -106,7 +106,7 @@ export function computeStationState(
     station.patienceMs === null &&
     station.scalability === null;
   const paced = (solution: StationSolution): StationSolution =>
-    station.isPacer === true ? { ...solution, sojournDistribution: solution.waitDistribution } : solution;
+    station.isPacer === true ? withoutServiceTime(solution) : solution;
   const solveWith = (queue: StationLoad, times: readonly WeightedDistribution[]): StationSolution => {
     const textbook = solveStationCached({ load: queue, batch });
     if (usage.hasShape) return withServiceShape(textbook, queue, times, isSimple);
@@ -153,6 +153,15 @@ export function computeStationState(
     ...state,
     byJourney: mapValues(closed.byJourney, withWait),
     ...(closed.open === null ? {} : { otherTraffic: withWait(closed.open) }),
+  };
+}
+
+function withoutServiceTime(solution: StationSolution): StationSolution {
+  const { waitDistribution, otherQueues } = solution;
+  return {
+    ...solution,
+    sojournDistribution: waitDistribution,
+    otherQueues: otherQueues && withoutServiceTime(otherQueues),
   };
 }
 
@@ -210,20 +219,21 @@ export function visitOutcome(state: StationState, admitted: number, distribution
   const { solution, rejectedFraction } = state;
   if (solution === null || solution.saturated || solution.waitDistribution === null) {
     const failed = Math.min(rejectedFraction, 1 - admitted);
+    const others = solution?.otherQueues;
+    const onTime = others ? Math.min(admitted, others.completedPerSecond / state.arrivalsPerSecond) : 0;
     return {
-      succeeded: 0,
-      distribution: null,
-      succeededLate: admitted,
+      succeeded: onTime,
+      distribution: others && onTime > 0 ? sojournOf(state, others, distribution) : null,
+      succeededLate: admitted - onTime,
       failed,
       failureDistribution: failed > 0 ? state.failureDistribution : null,
       failedLate: 0,
     };
   }
   const accepted = 1 - rejectedFraction;
-  const sojourn = distribution === null ? solution.sojournDistribution : sojournOf(state, solution, distribution);
   return {
     succeeded: accepted,
-    distribution: accepted > 0 ? sojourn : null,
+    distribution: accepted > 0 ? sojournOf(state, solution, distribution) : null,
     succeededLate: 0,
     failed: rejectedFraction,
     failureDistribution: rejectedFraction > 0 ? state.failureDistribution : null,
@@ -238,8 +248,9 @@ export function visitOutcome(state: StationState, admitted: number, distribution
 function sojournOf(
   state: StationState,
   solution: StationSolution,
-  distribution: LatencyDistribution,
+  distribution: LatencyDistribution | null,
 ): LatencyDistribution | null {
+  if (distribution === null) return solution.sojournDistribution;
   const { servedWaitDistribution, isProcessorSharing, serviceStretch } = solution;
   if (servedWaitDistribution === null) return null;
   const demandRatio = isProcessorSharing && state.meanServiceMs > 0 ? distribution.meanMs / state.meanServiceMs : 1;
