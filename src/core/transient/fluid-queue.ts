@@ -158,7 +158,9 @@ export class FluidQueue {
         Number(hasBacklog && this.#isThrottled),
       );
       this.load = Math.max(this.load, load);
-      if (hasBacklog || saturates(load)) this.servedLate += served;
+      // Blocked callers hold this queue at a steady length. The backlog is theirs.
+      const isHeld = this.#isThrottled && !isFull && Math.abs(end.value - start) < maxHeldDrift * rate * seconds;
+      if (!isHeld && (hasBacklog || saturates(load))) this.servedLate += served;
       this.served += served;
       this.rejected += isFull ? available - served - limit / seconds : end.value / patienceSeconds;
       this.waitMs += group.traffic * waitMs;
@@ -188,6 +190,9 @@ export class FluidQueue {
     return untilEmpty;
   }
 }
+
+/** A queue is steady if its length changes at less than this fraction of its capacity. */
+const maxHeldDrift = 0.01;
 
 /** Smaller rates and lengths are rounding errors. */
 const minRate = 1e-6;
