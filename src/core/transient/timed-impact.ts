@@ -151,7 +151,7 @@ export function* timedImpact(
     const own = required(usualOutcomes[index], "journey outcome");
     const steady = normal.solution().journeys[index]?.outcome ?? own;
     // Both sides of a change must come from one model, or it could read as an improvement.
-    const before = failsDifferently(steady, own) ? own : steady;
+    const before = failsMore(steady, own) || failsMore(own, steady) ? own : steady;
     return {
       id,
       requests: Math.round(countOf(period, index, offeredOf)),
@@ -212,9 +212,9 @@ export function* timedImpact(
   });
 }
 
-/** The timeline ends a long wait, so a fallback can serve the request. In a steady state, the wait never ends. */
-export function failsDifferently(steady: JourneyOutcome, timed: JourneyOutcome): boolean {
-  return Math.abs(sharesOf(steady).failed - sharesOf(timed).failed) > 0.01;
+/** Whether the first outcome fails more requests than the tolerance between the solvers explains. */
+export function failsMore(first: JourneyOutcome, second: JourneyOutcome): boolean {
+  return sharesOf(first).failed - sharesOf(second).failed > 0.01;
 }
 
 const offeredOf = (outcome: JourneyOutcome): number => throughputOf(outcome) + outcome.failedPerSecond;

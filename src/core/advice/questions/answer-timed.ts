@@ -4,13 +4,14 @@ import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { isDown, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { outcomesOf } from "#src/core/transient/network-results.ts";
 import { effectDurationMs, withTiming } from "#src/core/transient/stages.ts";
-import { failsDifferently, isOutage, type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
+import { failsMore, isOutage, type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -173,7 +174,7 @@ function notesOf(
       : [],
   );
   const cold = effects.find(({ type }) => type === "cold");
-  const steady = designOutcome(report.journeys);
+  const steady = deadlineMs > 0 ? designOutcome(settled.report().journeys) : null;
   const emptied = report.nodes.filter(({ id, cache }) => cache && settled.compiled.state.down.has(id));
   const isAuto = (id: string): boolean => itemById(timed.normal.loads(), id)?.autoSized === true;
   return [
@@ -181,9 +182,6 @@ function notesOf(
       (id) =>
         `Assumes that an operator promotes a replica of ${names([id])} after ${duration(timed.failovers.get(id) ?? 0)} (manual promotion delay + failover). Reads routed to replicas continue.`,
     ),
-    steady !== null &&
-      failsDifferently(steady, impact.before) &&
-      `If normal traffic queues forever, as in the analysis, ${describeOutcome(steady)}.`,
     overloaded.length > 0 && `Normal traffic already overloads ${names(overloaded)}.`,
     excluded.length > 0 && `Totals and recovery exclude the existing backlog of ${names(excluded)}.`,
     behind.length === 0 &&
@@ -197,6 +195,10 @@ function notesOf(
       "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. Until the wait is that long, requests are only slow.`,
+    deadlineMs >= maxRequestWaitMs &&
+      steady !== null &&
+      failsMore(steady, sumOutcomes(outcomesOf(network))) &&
+      `A dropped request can use a fallback. If requests queue forever, as in the analysis, ${describeOutcome(steady)}.`,
     burstable.length > 0 &&
       `Assumes that no CPU credits are left for ${names(burstable)}. A simulation never runs out of them.`,
     paced.length > 0 &&

@@ -3,8 +3,8 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
 import { isOutage, type TimedResult } from "#src/core/transient/timed-impact.ts";
-import { descending, idsOf, sum, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatDurationMs } from "#src/core/util/format.ts";
+import { descending, idsOf, maxBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
@@ -15,7 +15,8 @@ import { isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { failedPerSecondOf, soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
 import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
-import { isReached, lateFleets, overloadedBy } from "./timed-marks.ts";
+import { fillsBroker, harmOf, rankedOverloads, rejectedBy, slowsJourney } from "./timed-limits.ts";
+import { lateFleets } from "./timed-marks.ts";
 
 interface Cause {
   readonly text: string;
@@ -100,42 +101,38 @@ export function mainCause(
       return { text: describeEffect(design, effect), failed: once(() => countOf(failedPerSecondOf(alone()), ms)) };
     });
 
-  const rejectedBy = (id: string): number =>
-    sumBy(network.queues, ({ settings, rejected }) => (settings.node === id ? rejected * impact.durationMs : 0)) / 1000;
-  // Counts the requests and messages that a component rejects or delays, also in the callers that it blocks.
-  const ownerOf = (node: string): string => itemById(settled.loads(), node)?.blockedBy ?? node;
-  const harmOf = (id: string): number =>
-    rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (ownerOf(node) === id ? peak : 0));
   const awaiting =
     slowedJourney === ""
       ? idsOf(impact.journeys.filter((each) => each.failedRequests > 1 || (phase && each.slowRequests > 0)))
       : [slowedJourney];
-  const delaysJourney = (id: string): boolean => waitsFor(analysis, awaiting, id);
-  const overloaded = idsOf(overloadedBy(timed))
-    .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
-    .sort(descending(harmOf))
-    .sort(descending(rejectedBy));
+  // A component that only messages wait for doesn't explain what happens to requests.
+  const isRelevant = (id: string): boolean =>
+    awaiting.length === 0 || waitsFor(analysis, awaiting, id) || (slowedJourney === "" && fillsBroker(timed, id));
+  const isSlowed = (id: string): boolean => effects.some(({ type, target }) => type === "slow" && target === id);
+  const overloaded = rankedOverloads(timed).filter((id) => isRelevant(id) && !isSlowed(id));
   const late = lateFleets(timed)
     .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
-    .map(({ node }) => node);
-  const isLate = late.some(
-    (id) =>
-      overloaded.every((other) => harmOf(id) > harmOf(other)) || (impact.failedRequests > 1 && failedPerSecond < 1e-3),
-  );
-  const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
-  // An overload that only messages wait for doesn't explain what happens to requests.
-  const relevant = awaiting.length > 0 && failures.length > 0 ? [] : overloaded;
-  const [limit] = [...blamedByTable, ...overloaded.filter(delaysJourney), ...relevant];
-  const [overload] = are(limit === undefined ? [] : [limit], "overloaded", rejectedBy);
+    .map(({ node }) => node)
+    .filter(isRelevant);
+  const isLate =
+    (impact.failedRequests > 1 && failedPerSecond < 1e-3) ||
+    late.some((id) => overloaded.every((other) => harmOf(timed, id) > harmOf(timed, other)));
+  // The overload that fails the most requests may not be the one that makes others slow.
+  const slowest = slowedJourney || (maxBy(impact.journeys, ({ slowRequests }) => slowRequests)?.id ?? "");
+  const slowing = overloaded.filter((id) => slowsJourney(timed, id, slowest)).slice(0, 1);
+  const [limit] = [...blamedByTable, ...(slowedJourney === "" ? [] : slowing), ...overloaded];
+  const limits = limit === undefined ? [] : unique([limit, ...(isOutage(effects) ? [] : slowing)]);
+  const [overload] = are(limits, "overloaded", (id) => rejectedBy(timed, id));
   const lasting = [...ofZone, ...ofEffects, ...(overload ? [overload] : [])];
   const ofScaling = causeOf(
-    blamed,
+    isLate ? late : [],
     () => earlyFailures,
     (names) => `${names} can't scale fast enough`,
   );
   const candidates = phase === "brief" && isDelay ? delays : [...ofScaling, ...delays, ...lasting];
   const [main] = candidates.sort(descending(({ failed }) => Math.round(failed())));
-  if (main === undefined || overload === undefined || limit === undefined) return main?.text ?? null;
+  if (main === undefined) return describeBusiest(timed, awaiting);
+  if (overload === undefined || limit === undefined) return main.text;
   // Requests survive a component that fails none of them, such as a cache.
   const isOverload = main === overload || (awaiting.length > 0 && ofZone.includes(main) && main.failed() < 1);
   if (!isOverload && !ofEffects.includes(main)) return main.text;
@@ -143,4 +140,12 @@ export function mainCause(
   if (!isOutage(effects)) return overload.text;
   const victim = effects.every(({ target }) => target === limit) ? "the rest" : nodeName(design, limit);
   return `${formatShortList(effects.map((effect) => describeEffect(design, effect)))}, which overloads ${victim}`;
+}
+
+/** Queueing can slow or fail requests without an overload. */
+function describeBusiest({ normal, settled }: TimedResult, journeys: readonly string[]): string | null {
+  const busy = settled.loads().filter(({ id, state }) => state === "busy" && waitsFor(normal.analysis, journeys, id));
+  const busiest = maxBy(busy, ({ demandUtilization }) => demandUtilization);
+  if (busiest === undefined) return null;
+  return `${nodeName(normal.design, busiest.id)} reaches ${formatUtilization(busiest.demandUtilization)} utilization`;
 }
