@@ -318,7 +318,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     verdict: sloVerdict(
       compiled,
       { journeys, nodes, cost: costs.report },
-      (id) => mainTimeout(solved, id),
+      (id, overloaded) => mainTimeout(solved, id, overloaded),
       rankOverloads(compiled.model, solution, nodes),
     ),
     loadLimit,

@@ -1,11 +1,20 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
-import { descending, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { required } from "#src/core/util/required.ts";
+import type { ResolvedDesign } from "../resolve/resolved-design.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
-/** Returns the timeout that fails the most requests of a journey, unless most of its failures have another cause. */
-export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: string): FailingTimeout | undefined {
+/**
+ * Returns the timeout that fails the most requests of a journey, unless most of its failures have another cause.
+ * @param overloaded limits the result to the shortest timeout that expires while waiting for this node
+ */
+export function mainTimeout(
+  { compiled, solution }: SolvedDesign,
+  journeyId: string,
+  overloaded?: string,
+): FailingTimeout | undefined {
   const { model, resolved, callsOfEdge } = compiled;
   const index = model.journeyIds.indexOf(journeyId);
   const journey = solution.journeys[index];
@@ -38,5 +47,15 @@ export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: str
   });
   const totalPerSecond = sumBy(timeouts, ({ perSecond }) => perSecond);
   if (totalPerSecond <= journey.outcome.failedPerSecond / 2) return undefined;
-  return timeouts.sort(descending(({ perSecond }) => perSecond))[0]?.timeout;
+  if (overloaded === undefined) return maxBy(timeouts, ({ perSecond }) => perSecond)?.timeout;
+  const waiting = syncCallersOf(resolved, overloaded);
+  const expired = timeouts.filter(({ timeout, perSecond }) => perSecond > 0 && waiting.has(timeout.callee));
+  return minBy(expired, ({ timeout }) => timeout.ms)?.timeout;
+}
+
+/** Returns the IDs of a node and of all that wait for it. */
+function syncCallersOf({ edges }: ResolvedDesign, id: string): ReadonlySet<string> {
+  const syncEdges = edges.filter(({ mode }) => mode === "synchronous");
+  const edgesTo = groupBy(syncEdges, ({ target }) => target.node.id);
+  return reachableFrom([id], (callee) => edgesTo.get(callee)?.map(({ source }) => source.node.id));
 }

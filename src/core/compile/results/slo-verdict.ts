@@ -27,7 +27,7 @@ const maxThrottledRate = 0.5;
 export function sloVerdict(
   compiled: CompiledDesign,
   { journeys, nodes, cost }: Pick<SolverReport, "journeys" | "nodes" | "cost">,
-  timeoutOf: (journeyId: string) => FailingTimeout | undefined,
+  timeoutOf: (journeyId: string, overloaded?: string) => FailingTimeout | undefined,
   overloads: readonly Overload[] = [],
 ): Verdict {
   const { design } = compiled.resolved;
@@ -37,7 +37,10 @@ export function sloVerdict(
   const loopEdge = compiled.unboundedLoops[0]?.[0]?.edge.id;
   const collapse = overloaded ? undefined : findCollapse(nodes);
   const failing = lacksCapacity ? undefined : findFailing(design, journeys, nodes);
-  const timeout = failing ? timeoutOf(failing.journey) : overloads[0]?.journeys.map(timeoutOf).find(Boolean);
+  const [worst] = overloads;
+  const timeout = failing
+    ? timeoutOf(failing.journey)
+    : worst?.journeys.map((id) => timeoutOf(id, worst.node)).find(Boolean);
   const messages = findUnprocessed(compiled, nodes);
   const unread = findUnread(design);
   const verdict: Omit<Verdict, "passed"> = {
