@@ -129,3 +129,7 @@ test("more nodes of a managed warehouse are no migration, and storage growth use
   expect(JSON.stringify(steps.map(({ change }) => change.moves))).toMatch(/^(?!.*Partitioning).*Snowflake/);
   expect(notes.find(({ title }) => title === "Storage")?.text).toMatch(/1\.7\sGB\/day \(100\sB per/);
 });
+
+test("a database server with a low stated capacity isn't taken for a single-threaded one", () => {
+  expect(changesOf("users writes 1k/s -> postgres 1500/s each", 4)).toMatch(/Move PostgreSQL to \d+ vCPUs/);
+});
