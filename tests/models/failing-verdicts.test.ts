@@ -261,3 +261,22 @@ it("doesn't blame an overload's failures on a rare timeout elsewhere", () => {
   expect(lead.detail).toMatch(/20% of requests fail and 80% are slow/);
   expect(lead.detail).not.toContain("time out");
 });
+
+it("names the timeout of the worst overload, if an earlier one also times requests out", () => {
+  const text = "users 9000/s -> alb -> api x1\napi -> backend x1 100/s each: timeout 500ms";
+  const { lead } = viewsOf(sketchFrom(text));
+  expect(lead.title).toBe("Backend is overloaded.");
+  expect(lead.detail).toMatch(/Calls from API to Backend time out after 500\sms/);
+});
+
+it("says that neither of two overloads is first if they saturate together", () => {
+  const { lead } = viewsOf(sketchFrom("users 3000/s -> api x1\nstaff 6000/s -> backend x2"));
+  expect(lead.caveat).toContain("Also overloaded: API.");
+  expect(lead.caveat).not.toContain("saturates first");
+});
+
+it("says that a capacity is that of the busiest instance if the load is uneven", () => {
+  const detailOf = (router: string) => viewsOf(sketchFrom(`users 30000/s -> ${router} -> api x8`)).lead.detail;
+  expect(detailOf("nlb")).toContain("before its busiest instance saturates");
+  expect(detailOf("alb")).toContain("handles about 16,000.");
+});

@@ -21,7 +21,7 @@ export interface CostReport {
   readonly doubledMonthlyTotal: number | null;
   /** The components that exceed the target at twice the load and can't scale out. That total keeps their size. */
   readonly doubledExcludes?: readonly string[];
-  /** The part of the increase that today's overload needs. Only for JSON, because a fix has its own price. */
+  /** The part of the increase that today's overload needs. Views don't show the amount: a fix has its own price. */
   readonly catchUpMonthlyCost: number;
   /** The cost of what no journey uses, such as a standby region. With the journeys' costs, it adds up to the total. */
   readonly idleMonthlyCost?: number;

@@ -74,7 +74,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   },
   "structure.saturated": (read) =>
     (read("demandPerSecond") ?? 0) > (read("capacityPerSecond") ?? Number.POSITIVE_INFINITY)
-      ? `Gets ${formatRateOf(read("demandPerSecond"))}, can serve ${formatRateOf(read("capacityPerSecond"))}`
+      ? `Gets ${formatRateOf(read("demandPerSecond"))}, ${formatUtilization(read("askedUtilization"))} of its capacity`
       : null,
   "structure.shared-coordinator": () => "Most requests can't succeed without it",
   "structure.shared-disk": () => "Heavy I/O from one slows down the other",

@@ -9,7 +9,7 @@ import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { componentState } from "#src/core/results/component-state.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isThrottled, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { Overload } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
@@ -166,7 +166,7 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
     timeout &&
     !cause.limitBasis &&
     `${formatTimeout(design, timeout)}, so even the requests that it handles fail${retries}.`;
-  const first = others.find((id) => id === bottleneckOf(report));
+  const first = others.find((id) => id === bottleneckOf(report) && !saturatesFirst(report, node));
   const notes = [
     hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
@@ -185,6 +185,13 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
     note: joinNonEmpty(notes, " "),
     node,
   };
+}
+
+/** Includes a tie. */
+function saturatesFirst(report: HeadlineReport, id: string): boolean {
+  const { breakingLoads } = limitsOf(report);
+  const lowest = breakingLoads[0]?.load ?? 0;
+  return breakingLoads.some(({ node, load }) => ownerId(node) === id && saturates(lowest / load));
 }
 
 /** Returns the IDs of the overloaded components, worst first. A database stands for its replicas. */
@@ -212,10 +219,13 @@ function describeOverload(design: Design, report: HeadlineReport, cause: NodeHea
   );
 }
 
+/** A smaller imbalance disappears in the rounding of a capacity. */
+const minImbalance = 1.05;
+
 /**
  * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit.
  */
-export function describeNodeLoad(row: NodeLoad, minDigits?: HeadlineReport["limitDigits"]): string | null {
+export function describeNodeLoad(row: NodeHeadline, minDigits?: HeadlineReport["limitDigits"]): string | null {
   const { demandPerSecond, demandUtilization } = row;
   const capacity = demandPerSecond / demandUtilization;
   if (!(capacity > 0 && Number.isFinite(capacity))) return null;
@@ -223,7 +233,10 @@ export function describeNodeLoad(row: NodeLoad, minDigits?: HeadlineReport["limi
   const demand = formatRateOf(demandPerSecond);
   if (formatRateOf(capacity) === demand) return `It gets ${demand}, which takes all of its capacity.`;
   const verb = saturates(demandUtilization) ? "handles" : "can handle";
-  return `It gets ${demand} and ${verb} about ${withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }))}.`;
+  const limit = withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }));
+  // Past that point, the other instances still complete more requests.
+  const isUneven = saturates(demandUtilization) && (row.imbalance?.busiestOverMean ?? 1) > minImbalance;
+  return `It gets ${demand} and ${verb} about ${limit}${isUneven ? " before its busiest instance saturates" : ""}.`;
 }
 
 /** Drops the unit of the second rate in a sentence, if it repeats that of the first. */

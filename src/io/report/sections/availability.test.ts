@@ -45,7 +45,7 @@ test("raised capacity is noted between the lead and the table, and isn't labeled
   const [, note, table] = markdownOf(answerBlocks(required(valueOrNull(answer), "answer")))
     .trim()
     .split("\n\n");
-  expect(note).toMatch(/^Normal traffic already overloads API\./);
+  expect(note).toMatch(/^The current load already overloads API\./);
   expect(table).toContain("| Metric | No outage | What if |");
   expect(markdownOf(availabilitySection(contextWithOutages(state.design)))).toContain("and can't keep up");
 });
