@@ -5,10 +5,8 @@ import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatDays, formatDurationMs, formatNumber, formatPercent, formatUtilization } from "#src/core/util/format.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
 
 /** Reports from before and after a change. `after` may cover only the affected components and journeys. */
 export interface ReportChange {
@@ -104,13 +102,9 @@ function* connectionLimits(design: Design, { before, after }: ReportChange, maxU
 
 function* storageLimits(design: Design, { before, after }: ReportChange): Generator<string> {
   const { horizonDays, limits } = after.data.growth;
-  const wasThrottled = before.nodes.some(isOverloaded);
   for (const { node, resource, used, warnAfterDays } of limits) {
     // Skip throughput forecasts, because throughput is checked separately at the analyzed load.
     if (resource === "capacity" || warnAfterDays > horizonDays) continue;
-    // Ignore faster data growth after relieving a bottleneck, which only restores the intended write rate.
-    const [oldCount, count] = [before, after].map(({ nodes }) => itemById(nodes, node)?.instances ?? 0);
-    if (wasThrottled && (count ?? 0) >= (oldCount ?? 0)) continue;
     const old = before.data.growth.limits.find((limit) => limit.node === node && limit.resource === resource);
     const fillsSooner =
       old === undefined || used > old.used * (1 + rounding) || warnAfterDays < old.warnAfterDays * (1 - rounding);

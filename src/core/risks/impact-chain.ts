@@ -9,7 +9,7 @@ import { liveFailedShare } from "#src/core/metrics/simulation/live-traffic.ts";
 import { formatOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -91,7 +91,11 @@ export function liveImpactChain(
     liveFailureStep(design, risk, failure, live.nodes.get(ownerId(failure.target ?? ""))),
     ...loaded.slice(0, maxNodes).flatMap((id) => {
       const node = live.nodes.get(id);
-      return node === undefined ? [] : loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization ?? 0);
+      if (node === undefined) return [];
+      return {
+        ...loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization ?? 0),
+        isBad: isOverloaded(node),
+      };
     }),
     ...limitJourneys(
       [...journeyIds].flatMap((id) => {
@@ -141,7 +145,7 @@ function loadStep(design: Design, id: string, arrivalsPerSecond: number, utiliza
     nodeId: id,
     text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond)}`,
     value: `${formatUtilization(utilization)} of capacity`,
-    isBad: saturates(utilization),
+    isBad: true,
   };
 }
 

@@ -1,10 +1,10 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import {
   capitalize,
@@ -135,7 +135,7 @@ function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly 
 const failsFromOverload = ({ nodes }: AnalysisReport, { outcome, bottleneck }: JourneyReport): boolean =>
   outcome !== null &&
   sharesOf(outcome).failed > 0.01 &&
-  nodes.some((node) => node.id === bottleneck && saturates(node.demandUtilization));
+  nodes.some((node) => node.id === bottleneck && isOverloaded(node));
 
 /** Returns the largest improvement and the largest regression among the journeys. */
 function journeyChanges(

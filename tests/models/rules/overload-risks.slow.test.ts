@@ -1,13 +1,14 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import { topActions } from "#src/core/advice/top-actions.ts";
 import { fullReportAt, reportForRules } from "#src/core/analysis/full-report.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { isOverload } from "#src/core/risks/open-risks.ts";
-import { failureOf } from "#src/core/risks/risk-failure.ts";
+import { failureOf, outageOf } from "#src/core/risks/risk-failure.ts";
 import { riskListNote } from "#src/core/risks/risk-notes.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -85,6 +86,19 @@ it("resolves no risk if an edit only overloads a consumer", () => {
   const after = solve(required(evaluateVariant({ design, catalog }, { edits }), "variant").design);
   expect(after.report.risks[0]?.title).toBe("Status worker is overloaded");
   expect(diffFindings(parcel(), after, catalog)?.went.map(({ risk }) => risk.title)).toEqual([]);
+});
+
+it("keeps the outage risks at twice the load, and says that the bottleneck is overloaded", () => {
+  const { report } = solve(parcel().design, 2);
+  const titlesOf = (risks: typeof report.risks) => risks.filter(outageOf).map(({ title }) => title);
+  expect(titlesOf(parcel().report.risks)).toContain("Address index instance outage overloads the rest");
+  expect(titlesOf(report.risks)).toEqual(expect.arrayContaining(titlesOf(parcel().report.risks)));
+  expect(report.risks.filter(isOverload).map(({ title }) => title)).toContain("Address index is overloaded");
+});
+
+it("offers a fallback only for the providers that the failing journey calls", () => {
+  const [first] = topActions({ ...parcel(), catalog });
+  expect(first?.title).toBe("Add a fallback provider for Payments and Customs");
 });
 
 it.each(["shop", "parcel-final"])("agrees with the outage table of %s at twice its load", (id) => {

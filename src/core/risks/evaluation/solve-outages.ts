@@ -3,7 +3,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { FailureImpact } from "#src/core/component-api/rules/failure-impact.ts";
 import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts";
 import type { OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -30,7 +30,7 @@ export function outageSolver(
 ): StructureContext["assess"] {
   const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
   const cache = once(() => new OutageCache(baseline()));
-  return (outage) => cache().recall(outage, () => assessOutage(baseline(), outage));
+  return (outage, options) => cache().recall(outage, () => assessOutage(baseline(), outage, options));
 }
 
 /** Builds findings from rows of the outage table, so that the two agree. */
@@ -48,10 +48,10 @@ export function solveOutages(
 }
 
 /** A backlog grows until the repair, so for severity, a request that waits in it weighs as much as a failed one. */
+const harmedShareOf = ({ before, after }: OutcomeChange): number => sharesOf(before).ok - sharesOf(after).ok;
+
 function harmedFractions(journeys: Consequence["journeys"]): ReadonlyMap<string, number> {
-  return new Map(
-    journeys.filter(isWorse).map(({ id, before, after }) => [id, sharesOf(before).ok - sharesOf(after).ok]),
-  );
+  return new Map(journeys.filter(isWorse).map((journey) => [journey.id, harmedShareOf(journey)]));
 }
 
 /** Whether more requests fail or wait in a backlog until the repair. */
@@ -72,13 +72,12 @@ export function summarizeOutage(
   const demandOf = (id: string): number =>
     moreLoaded.find(({ node }) => node === id)?.arrivalsAfter ??
     required(itemById(report.nodes, id), id).demandPerSecond;
-  const harmed = harmedFractions(journeys);
   return {
     text: describeOutageImpact(resolved.design, consequence),
-    harmed,
+    harmed: harmedFractions(journeys),
     journeys: journeys
       .filter(isWorse)
-      .map(({ id, after }) => ({ id, errorRate: required(harmed.get(id), id), outcome: after })),
+      .map((each) => ({ id: each.id, errorRate: harmedShareOf(each), outcome: each.after })),
     failedPerSecond: addedFailuresPerSecond(consequence),
     overloaded: saturated
       .filter(({ blockedBy }) => blockedBy === undefined)

@@ -27,7 +27,7 @@ export interface StructureContext {
   /** Solves a variant of the design, so yield first. */
   solve(change: WhatIfQuery): ChangedDesign | null;
   /** Returns the row of the outage table. This also solves a variant. */
-  assess(outage: Outage): Consequence | null;
+  assess(outage: Outage, options?: { readonly mergesFailovers: true }): Consequence | null;
 }
 
 interface NodeRule<Result> extends Rule {

@@ -4,7 +4,7 @@ import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
@@ -16,6 +16,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { digitsAgainst, formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedSla, isConfirmed, mayBeBuffered, mayBeReplicaPair } from "../evaluation/severity.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+import { onTimeRatioOf } from "../exceeded-limit.ts";
 
 const millisecondsPerYear = minutesPerAverageYear * 60_000;
 
@@ -169,7 +170,7 @@ export const availabilityMissed: StructuralRule = {
       )
         return [];
       const isCausedByLoad = availability >= sloTarget;
-      const answeredRatio = availability * sharesOf(outcome).ok;
+      const answeredRatio = onTimeRatioOf(journey);
       const known = design.nodes.filter(
         (node) => !hasAssumedSla(node) && !mayBeBuffered(node) && !mayBeReplicaPair(node),
       );

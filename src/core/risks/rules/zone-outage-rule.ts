@@ -9,8 +9,6 @@ import type { Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { descending, hasKeys, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { assessOutage } from "#src/core/what-if/assess-outage.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeLoadImpact, describeZoneLosses, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
@@ -37,9 +35,7 @@ export const zoneOutageRule: StructuralRule = {
 
 /** Reports the first zone of each region whose outage fails requests, or else delays messages. Earlier zones have more machines. */
 function* findWorstZones(context: StructureContext): StructuralSearch {
-  yield;
-  const { analysis, resolved, catalog, report } = context;
-  const baseline = computeBaseline(analysis, catalog, report.load, report);
+  const { analysis, resolved, assess } = context;
   const found = new Map<string | undefined, StructuralFinding>();
   const delayed: typeof found = new Map();
   for (const outage of listOutages(analysis)) {
@@ -47,7 +43,7 @@ function* findWorstZones(context: StructureContext): StructuralSearch {
     const firstZone = resolved.placements?.get(node?.index ?? -1)?.zones[0];
     if (firstZone === undefined || found.has(firstZone)) continue;
     yield;
-    const consequence = assessOutage(baseline, outage, { mergesFailovers: true });
+    const consequence = assess(outage, { mergesFailovers: true });
     if (consequence === null) continue;
     if (harmsRequests(consequence)) found.set(firstZone, describeZoneOutage(context, consequence));
     else if (consequence.backlogs.length + consequence.dropped.length > 0 && !delayed.has(firstZone))
@@ -89,7 +85,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     .filter((node) => node === worst || !isFailing || harmOf(node.id) > 0)
     .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
-  const count = (verb === "takes down" ? down : saturated.filter(({ blockedBy }) => !blockedBy)).length;
+  const count = (verb === "takes down" ? down : overloads).length;
   const subject = alike.length > 2 ? `${count} components` : listNames(alike);
   return {
     nodes: causes,
