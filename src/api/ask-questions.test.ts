@@ -173,3 +173,13 @@ it("doesn't print a max throughput of 0 if no load meets an SLO", () => {
   const [, , assumed] = formatQuestions(solve(design), questionsOf(design), "");
   expect(assumed).toMatch(/\(assumed\): no load meets the SLO, \$/);
 });
+
+it("gives an answer's calls with today's capacity, and its demand", () => {
+  const design = sketchFrom("users reads 8000/s -> api x2 -> postgres, elasticsearch");
+  const question = questionsOf(design).find((each) => each.question === "How often does API call Elasticsearch?");
+  expect(question?.answers.length).toBeGreaterThan(1);
+  // API serves 4,000 of the 8,000 req/s.
+  for (const { demandPerSecond, callsPerSecond } of question?.answers.flatMap(({ result }) => result.traffic) ?? [])
+    expect(callsPerSecond).toBeCloseTo(demandPerSecond / 2, 3);
+  expect(question?.answers[0]?.result.traffic[0]?.demandPerSecond).toBeGreaterThan(0);
+});

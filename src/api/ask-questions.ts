@@ -27,7 +27,7 @@ export function formatQuestions(
         maxThroughputPerSecond === 0 ? inSentence(noLoadMeetsSlo) : !passed && "fails",
         !!maxThroughputPerSecond && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
         monthlyCost !== null && `${formatMoney(monthlyCost, report.cost)}/month`,
-        traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,
+        traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].demandPerSecond)}`,
       ];
       return `    ${label}${isAssumed ? " (assumed)" : ""}: ${joinNonEmpty(metrics, ", ")}`;
     }),

@@ -80,8 +80,8 @@ export interface Question {
       readonly passed: boolean;
       readonly maxThroughputPerSecond: number | null;
       readonly monthlyCost: number | null;
-      /** Up to three connections whose traffic differs most between the answers. */
-      readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+      /** Up to three connections whose traffic differs most between the answers. The rates are as in `edges`. */
+      readonly traffic: readonly Readonly<{ edge: string; demandPerSecond: number; callsPerSecond: number }>[];
     };
   }[];
   /** Text syntax for another value, with placeholders such as `<percent>`. */

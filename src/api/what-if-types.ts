@@ -90,7 +90,7 @@ export interface AnswerCell {
 
 export interface TimedImpact {
   readonly durationMs: number;
-  /** The requests sent in `durationMs`. */
+  /** The requests sent in `durationMs`, and afterward while more than 1% fail. */
   readonly requests: number;
   /** Errors and timeouts beyond the normal error rate, including those during recovery. */
   readonly failedRequests: number;

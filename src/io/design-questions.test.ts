@@ -33,7 +33,7 @@ it.each([
   const statement = valueOrNull(readOtherAnswer(other, typed));
   const edges = [...state.design.edges.keys()].slice(-1);
   const result = statement && previewAnswer(state, writeStatement(state.design, statement, false), edges);
-  expect(result?.traffic[0]?.callsPerSecond).toBeCloseTo(rate, 0);
+  expect(result?.traffic[0]?.demandPerSecond).toBeCloseTo(rate, 0);
 });
 
 it.each(["60, 40", "60, 30, 20"])("rejects the split %s among three targets", (typed) => {

@@ -43,7 +43,7 @@ export interface AnswerResult {
   readonly maxThroughputPerSecond: number | null;
   readonly monthlyCost: number | null;
   /** The connections that the question moves most. They're the same for all of its answers. */
-  readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+  readonly traffic: readonly Readonly<{ edge: string; demandPerSecond: number; callsPerSecond: number }>[];
 }
 
 /** The field for a number that no answer offers. `statement` states `amount`, and is scaled to the typed number. */

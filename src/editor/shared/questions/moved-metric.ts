@@ -26,7 +26,7 @@ export function movedMetric(design: Design, report: HeadlineReport, { type, answ
   };
   const traffic: Metric = {
     title: `Traffic from ${edgeName(design, answers[0]?.result.traffic[0]?.edge ?? "")}`,
-    read: (result) => result.traffic[0]?.callsPerSecond ?? null,
+    read: (result) => result.traffic[0]?.demandPerSecond ?? null,
     format: formatRateOf,
   };
   const movement = ({ read }: Metric): number => {
