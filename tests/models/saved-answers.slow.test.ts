@@ -89,7 +89,7 @@ test.each(sampleOf(realisticDesigns, 19))("no fix of $id worsens a saved answer 
       const isWorse =
         failedShareOf(after.impact) > 1.1 * failedShareOf(before.impact) + 1e-4 ||
         after.impact.lostMessages > 1.1 * before.impact.lostMessages + 1 ||
-        (after.impact.recoveryMs === null && before.impact.recoveryMs !== null && before.usual.growing.length === 0);
+        (after.impact.recoveryMs === null && before.impact.recoveryMs !== null && before.growing.length === 0);
       if (isWorse) expect(text, JSON.stringify(edits)).toContain(`orsens “Q${index}”`);
     }
   }

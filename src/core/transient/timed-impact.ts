@@ -8,7 +8,6 @@ import {
   outcomeOf,
   sharesOf,
   sumOutcomes,
-  throughputOf,
 } from "#src/core/engine/model/journey-outcome.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
@@ -18,6 +17,7 @@ import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
+import { offeredRateOf } from "#src/core/what-if/outcome-change.ts";
 import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import {
   deployedBase,
@@ -58,7 +58,8 @@ export interface TimedResult {
   /** Covers the same period as `impact.peakBacklog`. */
   readonly brokerPeaks: ReadonlyMap<string, number>;
   readonly fleets: readonly FleetCounts[];
-  readonly usual: TimelineRun["usual"];
+  /** The nodes whose backlog grows without any effects. */
+  readonly growing: readonly string[];
   /** The time that each failover takes, by node ID. */
   readonly failovers: ReadonlyMap<string, number>;
   /** The time until health checks remove the failed instances, by node ID. */
@@ -99,7 +100,7 @@ export function* timedImpact(
   const run = new TimelineRun(normal, fleets, known);
   const progress = (): Progress => ({ done: run.points.length, total: null });
   const harmSoFar = (): number => sum(run.totals.failed) + (run.points.at(-1)?.backlog ?? 0);
-  const { network: normalNetwork, usual } = run;
+  const { network: normalNetwork, growing } = run;
   const stages: Stage[] = [];
   let worst = { network: run.network, serving: run.serving, harm: Number.NEGATIVE_INFINITY };
   let before = 0;
@@ -154,7 +155,7 @@ export function* timedImpact(
     const before = failsMore(steady, own) || failsMore(own, steady) ? own : steady;
     return {
       id,
-      requests: Math.round(countOf(period, index, offeredOf)),
+      requests: Math.round(countOf(period, index, offeredRateOf)),
       failedRequests: Math.round(failed[index] ?? 0),
       slowRequests: Math.round(countOf(steps, index, ({ slowPerSecond }) => slowPerSecond)),
       before,
@@ -206,7 +207,7 @@ export function* timedImpact(
       }),
     network: worst.network,
     normalNetwork,
-    usual,
+    growing,
     failovers: new Map(stages.flatMap((stage) => stage.failovers ?? [])),
     undetected: new Map(stages.flatMap((stage) => stage.undetected ?? [])),
   });
@@ -217,14 +218,12 @@ export function failsMore(first: JourneyOutcome, second: JourneyOutcome): boolea
   return sharesOf(first).failed - sharesOf(second).failed > 0.01;
 }
 
-const offeredOf = (outcome: JourneyOutcome): number => throughputOf(outcome) + outcome.failedPerSecond;
-
 function countOf(steps: readonly TimelineStep[], journey: number, rateOf: (outcome: JourneyOutcome) => number): number {
   return sumBy(steps, ({ seconds, outcomes }) => seconds * rateOf(required(outcomes[journey], "journey outcome")));
 }
 
 function meanOutcome(steps: readonly TimelineStep[], journey: number): JourneyOutcome {
-  const requests = countOf(steps, journey, offeredOf);
+  const requests = countOf(steps, journey, offeredRateOf);
   const fractionOf = (rate: keyof JourneyOutcome): number =>
     countOf(steps, journey, (outcome) => outcome[rate] ?? 0) / (requests || 1);
   return outcomeOf(requests / sumBy(steps, ({ seconds }) => seconds), {

@@ -101,9 +101,9 @@ export class TimelineRun {
   }
 
   /** Without any effects: the nodes whose backlog grows. */
-  get usual(): { readonly growing: readonly string[] } {
+  get growing(): readonly string[] {
     const growing = this.#normal.queues.filter(({ settings }) => this.#usualQueues.get(settings.key)?.growth);
-    return { growing: growing.map(({ settings }) => settings.node) };
+    return growing.map(({ settings }) => settings.node);
   }
 
   get isRecovered(): boolean {

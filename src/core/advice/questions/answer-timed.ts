@@ -15,7 +15,6 @@ import { failsMore, isOutage, type TimedResult, timedImpact } from "#src/core/tr
 import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -23,6 +22,7 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeDataLoss, describeFallbacks, describeZoneLosses } from "#src/core/what-if/format-what-if.ts";
 import { withWarmUp } from "#src/core/what-if/saved-questions.ts";
 import { assessEffects } from "#src/core/what-if/what-if.ts";
+import { count, duration } from "./estimate-text.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { timedLead } from "./timed-lead.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
@@ -30,9 +30,6 @@ import { failedCountOf, failedShareOf, timedRows } from "./timed-rows.ts";
 import { rememberAnswer } from "./worsened-answers.ts";
 
 type TimedQuestion = Extract<WhatIfQuestion, { readonly effects: unknown }>;
-
-const duration = (ms: number): string => formatDurationMs(ms, { digits });
-const count = (amount: number): string => formatCount(amount, { digits });
 
 type Answering = Generator<Progress, Result<WhatIfAnswer, Problem>>;
 
@@ -155,12 +152,12 @@ function notesOf(
   effects: readonly ScenarioEffect[],
   timed: TimedResult,
 ): readonly string[] {
-  const { impact, usual, network, settled, undetected, fleets } = timed;
+  const { impact, growing, network, settled, undetected, fleets } = timed;
   const names = (ids: readonly string[]): string => formatShortList(nodeNames(design, unique(ids)));
   const stuck = impact.backlogs.filter(({ recoveryMs }) => recoveryMs === null).map(({ node }) => node);
-  const behind = stuck.filter((node) => usual.growing.includes(node));
-  const overloaded = [...overloadedIds(report.nodes), ...usual.growing.flatMap((node) => usualLimitsOf(timed, node))];
-  const excluded = excluding(usual.growing, stuck);
+  const behind = stuck.filter((node) => growing.includes(node));
+  const overloaded = [...overloadedIds(report.nodes), ...growing.flatMap((node) => usualLimitsOf(timed, node))];
+  const excluded = excluding(growing, stuck);
   const open = effects.find(({ type, forMs }) => type !== "cold" && forMs === undefined);
   const deadlineMs = maxOf(network.pools, ({ queue }) =>
     queue.expiring > 0 ? 1000 * queue.settings.maxWaitSeconds : 0,

@@ -4,10 +4,9 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { effectDurationMs } from "#src/core/transient/stages.ts";
 import { isOutage, type TimedResult } from "#src/core/transient/timed-impact.ts";
 import { descending, idsOf, maxBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
-import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
@@ -15,7 +14,8 @@ import { isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { failedPerSecondOf, soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
 import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
-import { fillsBroker, harmOf, rankedOverloads, rejectedBy, slowsJourney } from "./timed-limits.ts";
+import { duration } from "./estimate-text.ts";
+import { fillsBroker, harmOf, isSlowed, rankedOverloads, rejectedBy, slowsJourney } from "./timed-limits.ts";
 import { lateFleets } from "./timed-marks.ts";
 
 interface Cause {
@@ -57,7 +57,7 @@ export function mainCause(
   const are = (ids: readonly string[], what: string, failed = failedBy): Cause[] =>
     causeOf(ids, failed, (names) => `${names} ${ids.length === 1 ? "is" : "are"} ${what}`);
   const longest = (times: ReadonlyMap<string, number>): string =>
-    `${new Set(times.values()).size > 1 ? "up to " : ""}${formatDurationMs(Math.max(...times.values()), { digits })}`;
+    `${new Set(times.values()).size > 1 ? "up to " : ""}${duration(Math.max(...times.values()))}`;
 
   const { failedPerSecond = 0 } = impact.timeline.find(({ atMs }) => atMs === impact.durationMs) ?? {};
   const keepsFailing = (failedPerSecond * impact.durationMs) / 1000 > 0.1 * impact.failedRequests + 1;
@@ -108,8 +108,7 @@ export function mainCause(
   // A component that only messages wait for doesn't explain what happens to requests.
   const isRelevant = (id: string): boolean =>
     awaiting.length === 0 || waitsFor(analysis, awaiting, id) || (slowedJourney === "" && fillsBroker(timed, id));
-  const isSlowed = (id: string): boolean => effects.some(({ type, target }) => type === "slow" && target === id);
-  const overloaded = rankedOverloads(timed).filter((id) => isRelevant(id) && !isSlowed(id));
+  const overloaded = rankedOverloads(timed).filter((id) => isRelevant(id) && !isSlowed(effects, id));
   const late = lateFleets(timed)
     .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
     .map(({ node }) => node)

@@ -25,6 +25,7 @@ import { formatActionCost } from "../lead-fix.ts";
 import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixes.ts";
 import { combineFixes } from "./combine-fixes.ts";
 import { failureFixes } from "./failure-fixes.ts";
+import { isSlowed } from "./timed-limits.ts";
 import { manuallyPromoted, overloadedBy } from "./timed-marks.ts";
 import type { FixedResult } from "./timed-rows.ts";
 
@@ -86,6 +87,7 @@ export function* timedFixes(
       const overloads = select(before).filter(
         ({ id }) => base.design.nodes.has(ownerId(id)) && !unscalable.has(ownerId(id)),
       );
+      // No team migrates data to prepare for a slowdown.
       const added = capacityFixes(before, overloads).filter(
         ({ edit, node, isPermanent }) =>
           !(isPermanent && isSlowed(effects, node)) && applyEdit(before.normal.design, { edit, kinds }).ok,
@@ -154,11 +156,6 @@ export function* timedFixes(
     fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
     notes: [...describeNextLimit(effects, best, sized, " after the fixes"), ...total],
   };
-}
-
-/** No team migrates data to prepare for a slowdown. */
-function isSlowed(effects: readonly ScenarioEffect[], node: string | null): boolean {
-  return effects.some(({ type, target }) => type === "slow" && target === node);
 }
 
 /** Lists the components that get busier and don't scale by themselves, busiest first. */

@@ -5,10 +5,10 @@ import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-o
 import { describeOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { capitalize, formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { capitalize, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeDownJourneys, describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
@@ -16,11 +16,9 @@ import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
+import { count, duration } from "./estimate-text.ts";
 import { mainCause } from "./timed-causes.ts";
 import { alreadyFails, failedShareOf, mostSlowed, totalFailed } from "./timed-rows.ts";
-
-const duration = (ms: number): string => formatDurationMs(ms, { digits });
-const count = (amount: number): string => formatCount(amount, { digits });
 
 interface SteadyFacts {
   /** The outage table's result, if the question is one outage. */
@@ -36,7 +34,7 @@ export function timedLead(
   { outage, hasFallbacks }: SteadyFacts,
 ): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
   const { design } = state;
-  const { impact, usual } = timed;
+  const { impact, growing } = timed;
   const quote = outage && quoteOutage(design, outage, impact);
   const errors = quote?.text ?? describeErrors(impact, outage !== null);
   const losses = describeLosses(impact);
@@ -77,7 +75,7 @@ export function timedLead(
   const others = [...losses, ...backlog, ...fallbacks, ...recovery];
   if (others.length > 0) return lead(`${unchanged}, but ${joinWithAnd(others)}`, mainCause(state, effects, timed));
   const failures = effects.filter(({ type }) => type !== "traffic").map((effect) => describeEffect(design, effect));
-  const isBehind = usual.growing.length > 0 || isBacklogged(impact.before);
+  const isBehind = growing.length > 0 || isBacklogged(impact.before);
   const noBacklog = isBehind ? "and no new backlog builds up." : "and no backlog builds up.";
   return {
     outcome: alreadyFails(impact) || isBehind || impact.isRelieved ? "warning" : "good",

@@ -1,13 +1,18 @@
+import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { queuesWithoutBound } from "#src/core/engine/flow/request-times.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
-import { ascending, idsOf, sumBy } from "#src/core/util/collections.ts";
+import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { nodeWaitsFor, waitsFor } from "#src/core/what-if/waits-for.ts";
-import { isReached, overloadedBy } from "./timed-marks.ts";
+import { reachedOverloads } from "./timed-marks.ts";
 
 /** Returns the component that a blocked one waits for, or else the component itself. */
 const blockerOf = ({ settled }: TimedResult, id: string): string => itemById(settled.loads(), id)?.blockedBy ?? id;
+
+export function isSlowed(effects: readonly ScenarioEffect[], node: string | null): boolean {
+  return effects.some(({ type, target }) => type === "slow" && target === node);
+}
 
 export function rejectedBy({ network, impact }: TimedResult, id: string): number {
   const perSecond = sumBy(network.queues, ({ settings, rejected }) => (settings.node === id ? rejected : 0));
@@ -22,7 +27,7 @@ export function harmOf(timed: TimedResult, id: string): number {
 
 /** Returns the components that the question overloads, in the order of the steady answer. */
 export function rankedOverloads(timed: TimedResult): readonly string[] {
-  const reached = idsOf(overloadedBy(timed)).filter((id) => isReached(timed, id));
+  const reached = reachedOverloads(timed);
   if (reached.length < 2) return reached;
   const { overloads = [] } = timed.settled.report().verdict;
   const rankOf = (id: string): number => {
@@ -31,7 +36,7 @@ export function rankedOverloads(timed: TimedResult): readonly string[] {
     // The user's own rate limit isn't an overload, so it has no rank.
     return rejectedBy(timed, id) > timed.impact.failedRequests / 2 ? -1 : overloads.length;
   };
-  return reached.sort(ascending(rankOf));
+  return reached.toSorted(ascending(rankOf));
 }
 
 /** Whether a component's backlog can fill a broker that then refuses requests. */

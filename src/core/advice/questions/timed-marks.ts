@@ -11,9 +11,9 @@ import type { Resource } from "#src/core/transient/stage-resources.ts";
 import { isMoreLoad } from "#src/core/transient/stages.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { descending, idsOf, indexById, sum, unique } from "#src/core/util/collections.ts";
-import { formatCount, formatMultiple, formatUtilization } from "#src/core/util/format.ts";
-import { estimateDigits as digits } from "#src/core/util/precision.ts";
+import { formatMultiple, formatUtilization } from "#src/core/util/format.ts";
 import { nodeWaitsFor } from "#src/core/what-if/waits-for.ts";
+import { count } from "./estimate-text.ts";
 
 const isLimiting = (load: NodeLoad): boolean => isOverloaded(load) || isThrottled(load);
 
@@ -42,9 +42,10 @@ export function manuallyPromoted({ normal, failovers }: TimedResult): readonly s
   });
 }
 
-/** Whether enough traffic gets past upstream limits to saturate the component. */
-export function isReached({ network }: TimedResult, id: string): boolean {
-  return network.queues.some(({ settings, served, capacity }) => settings.node === id && served > 0.99 * capacity);
+/** Returns the overloaded components that enough traffic reaches, despite upstream limits, to saturate them. */
+export function reachedOverloads(result: TimedResult): readonly string[] {
+  const full = result.network.queues.filter(({ served, capacity }) => served > 0.99 * capacity);
+  return idsOf(overloadedBy(result)).filter((id) => full.some(({ settings }) => settings.node === id));
 }
 
 /** Returns the components that queue requests or messages until they have scaled, largest backlog first. */
@@ -65,7 +66,7 @@ function flowUtilization({ network }: TimedResult, { id, limitBasis }: NodeLoad)
 export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, string>): readonly AnswerMark[] {
   const { settled, normalNetwork, brokerPeaks, log, fleets } = result;
   const { resolved, state } = settled.compiled;
-  const causes = new Set(overloadedBy(result).flatMap(({ id }) => (isReached(result, id) ? ownerId(id) : [])));
+  const causes = new Set(reachedOverloads(result).map(ownerId));
   const next = new Set(overloadedBy(result).map(({ id }) => ownerId(id)));
   const usualLog = new RequestLog().add(normalNetwork, 1);
   const finalLog = new RequestLog().add(result.network, 1);
@@ -98,7 +99,7 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     if (state.down.has(id)) return mark("cause", "Down");
     if (causes.has(id) || (isLate && saturates(demand))) return mark("cause", usage);
     if (target !== undefined) return mark("cause", target);
-    if (backlog !== undefined) return mark("affected", `${formatCount(Math.round(backlog), { digits })} backlog`);
+    if (backlog !== undefined) return mark("affected", `${count(Math.round(backlog))} backlog`);
     if (row.state === "blocked") return mark("affected", "Blocked");
     if (next.has(id)) return mark("affected", "Next limit");
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");

@@ -5,12 +5,13 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, NO_VALUE } from "#src/core/util/format.ts";
+import { formatDurationMs, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
-import { estimateDigits as digits, formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
+import { formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { offeredRateOf } from "#src/core/what-if/outcome-change.ts";
+import { count, duration } from "./estimate-text.ts";
 
 export interface FixedResult extends TimedResult {
   /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */
@@ -67,9 +68,9 @@ export function timedRows(
     const whatIf: AnswerCell = { text, ...(isBad && text !== now && { change: "worse" }) };
     return { label, now: { text: now }, whatIf, ...(fixed && { withFixes: { text: cellOf(fixed.impact, fixed)[0] } }) };
   };
-  const count = (amount: number): readonly [string, boolean] => [formatCount(amount, { digits }), amount > 0];
+  const countCell = (amount: number): readonly [string, boolean] => [count(amount), amount > 0];
   const rowIfAny = (label: string, key: "slowRequests" | "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
-    result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => count(impact[key]))] : [];
+    result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => countCell(impact[key]))] : [];
   const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
   const latency = before && {
     ...row(
@@ -88,7 +89,7 @@ export function timedRows(
     ),
     subject: journeyName(state.design, before.id),
   };
-  const { usual } = result;
+  const { growing } = result;
   const shareRow = (label: string, key: "failed" | "slow"): AnswerRow => {
     const now = sharesOf(result.impact.before)[key];
     // Less than one request in the whole period is none.
@@ -98,10 +99,10 @@ export function timedRows(
       return [format(share), key === "failed" ? failedRequests > 1 : share > now + minErrorRate];
     });
   };
-  const [usualCount] = count(totalFailed(result.impact, "before"));
+  const [usualCount] = countCell(totalFailed(result.impact, "before"));
   const outcomeRows = showsCounts
     ? [
-        row("Failed requests", usualCount, (impact) => count(totalFailed(impact))),
+        row("Failed requests", usualCount, (impact) => countCell(totalFailed(impact))),
         ...rowIfAny("Slow requests", "slowRequests"),
       ]
     : [
@@ -111,14 +112,14 @@ export function timedRows(
   return [
     ...(latency === undefined ? [] : [latency]),
     ...outcomeRows,
-    row("Peak backlog", usual.growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
-      peakBacklog === 0 && of.usual.growing.length > 0 ? ["Growing", false] : count(peakBacklog),
+    row("Peak backlog", growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
+      peakBacklog === 0 && of.growing.length > 0 ? ["Growing", false] : countCell(peakBacklog),
     ),
     ...rowIfAny("Lost messages", "lostMessages"),
     ...rowIfAny("Dead-lettered messages", "deadLetters"),
     row("Recovery after it ends", NO_VALUE, ({ recoveryMs }) => {
       if (recoveryMs === null) return ["Never", true];
-      return recoveryMs < 1000 ? ["Immediate", false] : [formatDurationMs(recoveryMs, { digits }), true];
+      return recoveryMs < 1000 ? ["Immediate", false] : [duration(recoveryMs), true];
     }),
     row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]),
     ...(fixed?.price ? [row("Cost of fixes", NO_VALUE, (_, { price = NO_VALUE }) => [price, false])] : []),

@@ -3,13 +3,13 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { reportedQuestions, savedQuestionTitle, withWarmUp } from "#src/core/what-if/saved-questions.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { count, duration } from "./estimate-text.ts";
 import { failedShareOf } from "./timed-rows.ts";
 
 /** Limits the components that one check follows through a timeline, such as six questions on 30 components. */
@@ -25,9 +25,8 @@ interface Measure {
   readonly floor: number;
 }
 
-const count = (amount: number): string => formatCount(amount, { digits });
 /** An answer excludes a backlog that already grows, so ending that overload would otherwise count as harm. */
-const unlessBehind = ({ usual }: TimedResult, value: number): number => (usual.growing.length > 0 ? Infinity : value);
+const unlessBehind = ({ growing }: TimedResult, value: number): number => (growing.length > 0 ? Infinity : value);
 
 /** Most important first. */
 const measures: readonly Measure[] = [
@@ -36,7 +35,7 @@ const measures: readonly Measure[] = [
   {
     name: "time to recover",
     read: (result) => unlessBehind(result, result.impact.recoveryMs ?? Infinity),
-    format: (ms) => formatDurationMs(ms, { digits }),
+    format: duration,
     floor: 1000,
   },
   { name: "peak backlog", read: (result) => unlessBehind(result, result.impact.peakBacklog), format: count, floor: 20 },
