@@ -6,13 +6,13 @@ export interface StoreReport {
   readonly copies: number;
   /**
    * During a network partition, the store either rejects some requests (`consistent`) or risks conflicts (`available`)
-   * (Brewer 2000).
+   * (Brewer 2000). Null if the design doesn't say how its replicas agree.
    */
-  readonly underPartition: "consistent" | "available";
+  readonly underPartition: "consistent" | "available" | null;
   readonly partitionReason: PartitionReason;
-  /** Number of replica failures that writes and reads tolerate, after any failover. */
-  readonly tolerates: { readonly writes: number; readonly reads: number };
-  /** The effect of a primary failure. If there's no replica, the primary's disk is assumed to survive. */
+  /** Number of replica failures that writes and reads tolerate, after any failover. Null if only the provider knows. */
+  readonly tolerates: { readonly writes: number | null; readonly reads: number | null };
+  /** The effect of a primary failure or a managed service's outage. Without a replica, the disk survives. */
   readonly oneLost: FailureOutcomeReport & {
     /** How service is restored: other replicas keep serving, a replica is promoted, or the primary restarts. */
     readonly remedy: "others-answer" | "failover" | "restart";
@@ -45,6 +45,8 @@ type PartitionReason =
   | "several-primaries"
   | "copies-waited-for"
   | "copies-behind"
+  | "peers"
+  | "managed"
   | "one-copy";
 
 export type SplitBrainReason = "weak-writes" | "even-members" | "several-primaries" | "unfenced-failover";

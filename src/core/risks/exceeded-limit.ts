@@ -120,7 +120,7 @@ function* dataLimits(design: Design, { before, after }: ReportChange): Generator
     const name = nodeName(design, old.node);
     if (old.oneLost.meetsLoss === true && next.oneLost.meetsLoss === false) yield `${name} would miss the RPO`;
     if (old.oneLost.meetsTime === true && next.oneLost.meetsTime === false) yield `${name} would miss the RTO`;
-    if (old.tolerates.writes > 0 && next.tolerates.writes === 0) yield `one failure would stop writes to ${name}`;
+    if (old.tolerates.writes && next.tolerates.writes === 0) yield `one failure would stop writes to ${name}`;
   }
   for (const [old, next] of paired(before.data.journeys, after.data.journeys, ({ id }) => id)) {
     if (old.keepsConsistency && !next.keepsConsistency) yield `${journeyName(design, old.id)} could read stale data`;

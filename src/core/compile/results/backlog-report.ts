@@ -19,6 +19,7 @@ import type { PeakBacklogReport } from "#src/core/results/traffic-control-report
 import { maxOf, minBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { serverDemandOf } from "../demand.ts";
 import { batchSize } from "../resolve/batches.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { weightedLimiterArrivals } from "../vendor-quotas.ts";
@@ -29,19 +30,18 @@ type Analysis = Pick<SolvedDesign, "compiled" | "loadIndependent">;
 
 /** Reports a consumer's message backlog. Returns null if the node has no station or no upstream broker. */
 export function backlogReportAt(
-  analysis: Analysis,
-  solution: Solution,
+  solved: SolvedDesign,
   node: ResolvedNode,
   peak: PeakBacklogReport | null,
 ): BacklogReport | null {
-  const { compiled } = analysis;
+  const { compiled, demand, solution } = solved;
   const index = compiled.stationOfNode[node.index] ?? null;
   const modelStation = index === null ? undefined : compiled.model.stations[index];
   const station = index === null ? undefined : solution.stations[index];
   const brokerEdges = (compiled.resolved.incoming[node.index] ?? []).filter(
     ({ source }) => source.kind.role === "broker",
   );
-  const rates = brokerEdges.length === 0 ? null : consumerRates(analysis, solution, node.index);
+  const rates = brokerEdges.length === 0 ? null : consumerRates(solved, solution, node.index);
   if (modelStation === undefined || station === undefined || rates === null) return null;
   const logs = brokerEdges.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
   const deliveries = brokerEdges.flatMap((edge) => compiled.callsOfEdge[edge.index] ?? []);
@@ -54,17 +54,19 @@ export function backlogReportAt(
       : 0;
   });
   const growth = station.backlogGrowthPerSecond + returned;
-  const afterMinute = backlogAfterOutage(rates, minuteMs);
+  // Like every outage, a consumer's starts from demand, and not from what gets past an overload.
+  const usual = { ...rates, arrivalsPerSecond: serverDemandOf(compiled, demand, node.index)?.demandPerSecond ?? 0 };
+  const afterMinute = backlogAfterOutage(usual, minuteMs);
   const pauseMs = maxOf(logs, ({ rebalancePauseMs }) => rebalancePauseMs, 0);
-  const afterPause = backlogAfterOutage(rates, pauseMs);
-  const timeToDataLoss = (growthPerSecond: number): number | null =>
-    minTime(
-      logs.flatMap(({ maxMessages, whenFull, dropsWhenFull = whenFull === "drop", retentionMs }) => [
-        // A full queue loses data only if it drops messages, not if it rejects or blocks senders.
-        maxMessages === null || !dropsWhenFull ? null : timeToOverflowMs(growthPerSecond, maxMessages),
-        retentionMs === null ? null : timeToExpiryMs(rates.arrivalsPerSecond, growthPerSecond, retentionMs),
-      ]),
-    );
+  const afterPause = backlogAfterOutage(usual, pauseMs);
+  const timeToDataLoss = ({ arrivalsPerSecond }: ConsumerRates, growthPerSecond: number): number | null => {
+    const times = logs.flatMap(({ maxMessages, whenFull, dropsWhenFull = whenFull === "drop", retentionMs }) => [
+      // A full queue loses data only if it drops messages, not if it rejects or blocks senders.
+      maxMessages === null || !dropsWhenFull ? null : timeToOverflowMs(growthPerSecond, maxMessages),
+      retentionMs === null ? null : timeToExpiryMs(arrivalsPerSecond, growthPerSecond, retentionMs),
+    ]);
+    return minBy(times, (ms) => ms ?? Number.POSITIVE_INFINITY) ?? null;
+  };
   const outlastsPeak =
     peak !== null &&
     peak.drainMs !== null &&
@@ -81,17 +83,17 @@ export function backlogReportAt(
     ...(rates.limitedBy !== undefined && { limitedBy: rates.limitedBy }),
     outageMinute: {
       backlog: afterMinute,
-      drainMs: drainMs(rates, afterMinute),
+      drainMs: drainMs(usual, afterMinute),
       longestWaitMs: Number.isFinite(rates.capacityPerSecond) ? backlogDelayMs(rates, afterMinute) : 0,
     },
-    rebalance: pauseMs > 0 ? { pauseMs, backlog: afterPause, drainMs: drainMs(rates, afterPause) } : null,
+    rebalance: pauseMs > 0 ? { pauseMs, backlog: afterPause, drainMs: drainMs(usual, afterPause) } : null,
     deadLettersPerSecond: sumBy(deliveries, (call) => {
       const { attemptsPerSecond = 0, failedPerSecond = 0 } = solution.calls[call] ?? {};
       return failedPerSecond > 1e-12 * attemptsPerSecond ? failedPerSecond : 0;
     }),
     ...(logs.some(({ whenFull }) => whenFull === "drop") && { droppedPerSecond: station.rejectedPerSecond }),
-    losesAfterMs: outlastsPeak ? null : timeToDataLoss(growth),
-    losesAfterOutageMs: timeToDataLoss(rates.arrivalsPerSecond),
+    losesAfterMs: outlastsPeak ? null : timeToDataLoss(rates, growth),
+    losesAfterOutageMs: timeToDataLoss(usual, usual.arrivalsPerSecond),
     idleInstances: Math.max(
       0,
       (node.serving?.autoscaling?.maxInstances ?? node.serving?.instances ?? 0) - activeInstances,
@@ -173,11 +175,6 @@ function ratesOf(modelStation: Station, station: StationResult): ConsumerRates {
     ? queueCapacity / busiestFraction
     : station.completedPerSecond;
   return { arrivalsPerSecond: station.arrivalsPerSecond, capacityPerSecond: totalCapacity };
-}
-
-function minTime(times: readonly (number | null)[]): number | null {
-  const defined = times.filter((time) => time !== null);
-  return defined.length === 0 ? null : Math.min(...defined);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { instancesOf } from "#src/core/compile/resolve/resolved-design.ts";
 import { exceedsModelMemory } from "#src/core/component-api/models/model-server.ts";
+import { splitsRanges } from "#src/core/component-api/partitioning.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
@@ -192,7 +193,7 @@ function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], bud
     const { waitMs, residenceMs } = latenciesOf(node, station, limit?.shaper ?? null);
     const pools = serverPoolsOf(compiled, node).flatMap((pool) => solution.stations[pool] ?? []);
     const atLimit = limit === null ? 0 : (station.arrivalsPerSecond + limited) / limit.report.ratePerSecond;
-    const backlog = backlogReportAt(solved, solution, node, peakBacklog);
+    const backlog = backlogReportAt(solved, node, peakBacklog);
     const blocker = station.saturated ? load.blockedBy : undefined;
     const waitsFor = blockingCauseAt(loadIndependent, solution.load, index);
     return {
@@ -283,6 +284,8 @@ function computeInstancesNeeded(
     ? recommendSkewedInstances((utilization * instances) / skewAt(instances), skewAt, { needsSpare: false })
     : null;
   const instancesNeeded = forPartitions ?? countAtTarget(utilization * instances);
+  if (node.kind.fixedInstances !== undefined && !splitsRanges(node.settings))
+    return { instancesNeeded: instancesNeeded > instances ? null : instancesNeeded };
   const withOneDown = fleet.utilizationWithOneDown(utilization, instancesOf(node));
   return instancesNeeded > instances || saturates(withOneDown)
     ? { instancesNeeded, instancesRecommended: fleet.recommend(utilization, instances) }

@@ -8,21 +8,6 @@ export const backlogMetrics = metricsOf<BacklogReport>()({
     formula: "arrival rate − max consumer throughput, or 0 if the consumers keep up",
     exactness: fluidLimit,
   },
-  "outageMinute.backlog": {
-    title: "backlog after a 1 min consumer outage",
-    unit: "rounded",
-    read: ({ outageMinute }) => outageMinute.backlog,
-    formula: "arrival rate × 60 s",
-    exactness: fluidLimit,
-  },
-  "outageMinute.drainMs": {
-    title: "drain time after a 1 min consumer outage",
-    unit: "time",
-    nullText: "never",
-    read: ({ outageMinute }) => outageMinute.drainMs,
-    formula: "backlog / (max consumer throughput − arrival rate)",
-    exactness: fluidLimit,
-  },
   deadLettersPerSecond: {
     title: "dead-letter rate",
     unit: "rate",

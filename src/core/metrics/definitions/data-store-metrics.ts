@@ -6,7 +6,7 @@ import { metricsOf } from "./metric-definition.ts";
 const byQuorums = exact("Quorums and majorities", "Gifford 1979; Lamport 1998");
 const byReplicationLag = approximation(
   "Replication lag of the most current replica",
-  "Network and write latency distributions, with Poisson writes. A standby applies writes as fast as the primary",
+  "Network and write latency distributions, with Poisson writes. A standby applies each write without queueing",
 );
 
 const downtimeFormulas: Record<StoreReport["oneLost"]["remedy"], string> = {
@@ -14,6 +14,9 @@ const downtimeFormulas: Record<StoreReport["oneLost"]["remedy"], string> = {
   failover: "failure detection time + promotion time, including any manual delay",
   restart: "MTTR, because there's no other replica",
 };
+
+/** Replaces the effect of one instance's failure, which a managed service hides. */
+export const managedText = "managed";
 
 export const dataStoreMetrics = metricsOf<StoreReport>()({
   copies: {
@@ -25,13 +28,15 @@ export const dataStoreMetrics = metricsOf<StoreReport>()({
     title: "replica failures that writes tolerate",
     unit: "count",
     read: ({ tolerates }) => tolerates.writes,
-    formula: "replication factor − write quorum, or the number of failover replicas",
+    nullText: managedText,
+    formula: "replication factor − write quorum, or the number of other replicas that can take over",
     exactness: byQuorums,
   },
   "tolerates.reads": {
     title: "replica failures that reads tolerate",
     unit: "count",
     read: ({ tolerates }) => tolerates.reads,
+    nullText: managedText,
     formula: "replication factor − read quorum, or the number of other replicas that can serve reads",
     exactness: byQuorums,
   },

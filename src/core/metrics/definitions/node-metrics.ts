@@ -130,7 +130,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Instances for 70%",
     unit: "count",
     formula:
-      "instances × utilization / 70%, rounded up. Stream consumers get whole partitions, so they can need more. More instances don't relieve a quota, a model's memory, a hot shard, or the writes that every replica applies. Memory, storage, and SLOs can require more, so use the planner before you remove instances.",
+      "instances × utilization / 70%, rounded up. Stream consumers get whole partitions, so they can need more. More instances don't relieve a primary database, a quota, a model's memory, a hot shard, or the writes that every replica applies. Memory, storage, and SLOs can require more, so use the planner before you remove instances.",
     exactness: trafficEquations,
   },
   availability: {

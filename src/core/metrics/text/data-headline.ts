@@ -87,8 +87,9 @@ function missedFailover(design: Design, { stores }: DataReport): readonly string
     const names = summarizeNames(all.map(({ node }) => nodeName(design, node)));
     const recoveryText = describeFullRecovery(row.oneLost);
     const are = all.length === 1 ? "is" : "are";
-    if (recoveryText !== "") return `If one replica fails, ${names} ${are} ${recoveryText}, which misses the RTO`;
-    return `If one replica fails, ${names} ${are} down for ${formatDurationMs(row.oneLost.downMs)}, which misses the RTO`;
+    const failure = row.partitionReason === "managed" ? "In a provider outage" : "If one replica fails";
+    const downtime = recoveryText || `down for ${formatDurationMs(row.oneLost.downMs)}`;
+    return `${failure}, ${names} ${are} ${downtime}, which misses the RTO`;
   });
 }
 

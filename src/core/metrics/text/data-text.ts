@@ -50,24 +50,24 @@ export const missingSettingTitles: Readonly<Record<StoreGrowthReport["missing"][
 
 /** Describes how a data store behaves during a network partition. */
 export function describePartitionBehavior({ partitionReason, underPartition, oneLost }: StoreReport): string {
-  switch (partitionReason) {
-    case "majority":
-      return "the majority accepts requests and the minority rejects them";
-    case "weak-quorum":
-      return "quorums don't overlap, so both sides stay available";
-    case "several-primaries":
-      return underPartition === "consistent"
-        ? "multi-primary, and the isolated side is fenced"
-        : "multi-primary, and both sides stay available";
-    case "copies-waited-for":
-      return "writes block on synchronous replication";
-    case "copies-behind":
-      return oneLost.lossMs === 0
+  const isConsistent = underPartition === "consistent";
+  const reason = {
+    majority: "the majority accepts requests and the minority rejects them",
+    "weak-quorum": "quorums don't overlap, so both sides stay available",
+    "several-primaries": isConsistent
+      ? "multi-primary, and the isolated side is fenced"
+      : "multi-primary, and both sides stay available",
+    "copies-waited-for": "writes block on synchronous replication",
+    "copies-behind":
+      oneLost.lossMs === 0
         ? "asynchronous replicas serve stale data"
-        : "replication is asynchronous, so a failover loses recent writes";
-    case "one-copy":
-      return "single instance, so data can't diverge";
-  }
+        : "replication is asynchronous, so a failover loses recent writes",
+    peers: "its instances replicate each other, and no quorum is set",
+    managed: "its provider replicates it, and its SLA covers outages",
+    "one-copy": "each record is on one instance, so data can't diverge",
+  }[partitionReason];
+  if (underPartition === null) return `Partitions aren't checked: ${reason}.`;
+  return `Stays ${isConsistent ? "consistent (CP)" : "available (AP)"}: ${reason}.`;
 }
 
 export const splitBrainDescriptions: Readonly<Record<SplitBrainReason, string>> = {

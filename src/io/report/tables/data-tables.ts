@@ -3,7 +3,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { autoscalingMetrics } from "#src/core/metrics/definitions/autoscaling-metrics.ts";
 import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts";
 import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
-import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
+import { dataStoreMetrics, managedText } from "#src/core/metrics/definitions/data-store-metrics.ts";
 import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
 import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
@@ -21,7 +21,7 @@ import {
   splitBrainDescriptions,
   suggestRecoveryStrategy,
 } from "#src/core/metrics/text/data-text.ts";
-import type { QuorumReport, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
+import type { BacklogReport, QuorumReport, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import type { GrowthReport, RecoveryReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { sum, unique } from "#src/core/util/collections.ts";
 import {
@@ -113,14 +113,12 @@ type Store = StoreReport & { readonly nodes: readonly string[] };
 function failureRow(design: Design, store: Store): TableRow {
   const { oneLost, allLost } = store;
   const { cell } = metricCells(dataStoreMetrics, store, { of: "store", id: store.node });
+  const isManaged = store.partitionReason === "managed";
+  const lostWrites = cell("oneLost.lostWrites", { text: formatLostWrites(oneLost.lostWrites) });
   return {
     "Data store": nodeCell(design, store.nodes, capitalize(describeFullRecovery(oneLost))),
-    "One fails: downtime": withObjective(cell("oneLost.downMs"), oneLost.meetsTime, "RTO"),
-    "One fails: lost writes": withObjective(
-      cell("oneLost.lostWrites", { text: formatLostWrites(oneLost.lostWrites) }),
-      oneLost.meetsLoss,
-      "RPO",
-    ),
+    "One fails: downtime": isManaged ? managedText : withObjective(cell("oneLost.downMs"), oneLost.meetsTime, "RTO"),
+    "One fails: lost writes": isManaged ? managedText : withObjective(lostWrites, oneLost.meetsLoss, "RPO"),
     "All fail: downtime": allLost ? withObjective(cell("allLost.downMs"), allLost.meetsTime, "RTO") : NO_VALUE,
     "All fail: data loss": allLost
       ? withObjective(cell("allLost.lossMs", allLost.lossMs === null ? { text: "all" } : {}), allLost.meetsLoss, "RPO")
@@ -169,14 +167,9 @@ export function distributionTables({ design, report: { data } }: Context): Block
       "Network partitions and failures tolerated",
       mergeByNode(data.stores).map((store) => {
         const { cell } = metricCells(dataStoreMetrics, store, { of: "store", id: store.node });
-        const choice = store.underPartition === "consistent" ? "consistent (CP)" : "available (AP)";
         const splitBrain = store.splitBrain === null ? "" : ` ${splitBrainDescriptions[store.splitBrain]}`;
         return {
-          "Data store": nodeCell(
-            design,
-            store.nodes,
-            `Stays ${choice}: ${describePartitionBehavior(store)}.${splitBrain}`,
-          ),
+          "Data store": nodeCell(design, store.nodes, describePartitionBehavior(store) + splitBrain),
           "For writes": cell("tolerates.writes"),
           "For reads": cell("tolerates.reads"),
         };
@@ -252,32 +245,24 @@ function staleReadColumns(row: ReplicaReport | QuorumReport, id: string): TableR
   return Object.assign({}, ...columns);
 }
 
+function backlogRow(design: Design, id: string, backlog: BacklogReport): TableRow {
+  const { cell } = metricCells(backlogMetrics, backlog, { of: "backlog", id });
+  return {
+    Consumer: nodeCell(design, [id], `Reads from ${nodeNames(design, backlog.brokers).join(", ")}`),
+    Growth: cell("growthPerSecond"),
+    "Dead letters": cell("deadLettersPerSecond"),
+    "Time to loss": cell("losesAfterMs"),
+    "Time to loss if stopped": cell("losesAfterOutageMs"),
+    "Idle instances": backlog.idleInstances > 0 ? cell("idleInstances") : "",
+  };
+}
+
 /** Shows how consumers and autoscaled components cope with a backlog, and how much data the requirements imply. */
 export function flowTables({ design, report: { nodes, data } }: Context): Blocks {
-  const consumers = nodes.flatMap(({ id, backlog }) =>
-    backlog === null ? [] : { id, backlog, ...metricCells(backlogMetrics, backlog, { of: "backlog", id }) },
-  );
+  const consumers = nodes.flatMap(({ id, backlog }) => (backlog ? [backlogRow(design, id, backlog)] : []));
   const volume = data.volume && metricCells(volumeMetrics, data.volume, { of: "volume" });
   return [
-    ...titledTable(
-      "Backlog by consumer",
-      consumers.map(({ id, backlog, cell }) => ({
-        Consumer: nodeCell(design, [id], `Reads from ${nodeNames(design, backlog.brokers).join(", ")}`),
-        Growth: cell("growthPerSecond"),
-        "Dead letters": cell("deadLettersPerSecond"),
-        "Time to loss": cell("losesAfterMs"),
-        "Idle instances": backlog.idleInstances > 0 ? cell("idleInstances") : "",
-      })),
-    ),
-    ...titledTable(
-      "Consumer outages",
-      consumers.map(({ id, cell }) => ({
-        Consumer: nodeCell(design, [id]),
-        "Backlog after 1 min": cell("outageMinute.backlog"),
-        "Time to drain": cell("outageMinute.drainMs"),
-        "Time to loss": cell("losesAfterOutageMs"),
-      })),
-    ),
+    ...titledTable("Backlog by consumer", consumers),
     ...titledTable(
       "Autoscaling by component",
       data.autoscaling.map((scaling) => {
