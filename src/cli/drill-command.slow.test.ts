@@ -10,7 +10,7 @@ test("drill prints the six steps and the unanswered questions for a component", 
   const text = run("order-store");
   expect(text.status).toBe(0);
   expect(text.stdout).toMatch(/^What happens if Orders DB fails\?$/mu);
-  expect(text.stdout).toMatch(/^ {2}- Acknowledge: Both replicas of Orders DB fail/mu);
+  expect(text.stdout).toMatch(/^ {2}- Acknowledge: Orders DB and its standby fail/mu);
   expect(text.stdout).toMatch(/^Orders DB: \d+ of 16 questions unanswered$/mu);
   const { format, solved, drills, checklists } = JSON.parse(run("order-store", "--json").stdout);
   expect(format).toBe("plimsoll-drill");

@@ -50,8 +50,11 @@ function describeExtent({
   if (extent === "whole") {
     const count = partitions > 1 ? partitions * unitsActive : units;
     if (count === 1) return `${name} fails${isManaged ? "" : " and has no redundancy"}.`;
-    const machines = partitions === 1 && unitsActive < units ? "replicas" : noun;
-    return `${count === 2 ? "Both" : `All ${formatCount(count)}`} ${machines} of ${name} fail from a common cause, such as a deployment, configuration change, or certificate.`;
+    const failure = "fail from a common cause, such as a deployment, configuration change, or certificate";
+    const standbys = partitions === 1 && reliability.unitsNeeded <= unitsActive ? units - unitsActive : 0;
+    if (standbys > 0) return `${name} and its ${standbys === 1 ? "standby" : "standbys"} ${failure}.`;
+    const all = count === 2 ? "Both" : `All ${formatCount(count)}`;
+    return `${all} ${noun} of ${name} ${failure}.`;
   }
   if (partitions * unitsActive > 1)
     return `One of the ${formatCount(partitions * unitsActive)} ${noun} of ${name} fails.`;

@@ -30,8 +30,10 @@ export function describeResponse(facts: OutageFacts): string {
   const { automatic, manual } = listResponses(facts);
   if (automatic.length === 0 && facts.consequence.verdict === "fine")
     return `No action is needed, because no request waits for ${facts.name}.`;
+  const { units, unitsActive = units } = facts.reliability;
+  const missing = unitsActive < units ? "no instance left to fail over to, and no" : "no automatic failover or";
   return [
-    ...(automatic.length === 0 ? [`${facts.name} has no automatic failover or fallback.`] : automatic),
+    ...(automatic.length === 0 ? [`${facts.name} has ${missing} fallback.`] : automatic),
     ...describeTimeouts(facts),
     ...(manual.length > 0 ? [`Manual steps: ${manual.join(" ")}`] : []),
   ].join(" ");
