@@ -10,7 +10,7 @@ import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { describeAccuracy } from "./latency-percentiles.tsx";
 import { findKneeLoad } from "./load-curve-section.tsx";
-import { loadThresholds } from "./load-thresholds.ts";
+import { describeChartScope, loadThresholds } from "./load-thresholds.ts";
 
 const { design, report } = analyzeFile(clientApiStore(400, 100));
 
@@ -67,6 +67,15 @@ staff writes 80/s -> blog api x1 800/s each -> queue -> worker -> twilio`);
     loadThresholds({ design: sketch, report: solved, journey }, null).map(({ detail }) => detail),
   );
   expect(details).toEqual([["if Shop API stalls briefly", "Shop API"], ["Blog API"]]);
+});
+
+test("the chart names a component that saturates earlier, if the journey doesn't wait for it", () => {
+  const notes = ["200/s", "2000/s"].map((capacity) => {
+    const sketch = sketchFrom(`users writes 100/s -> api x1 800/s each -> queue -> worker x1 ${capacity} each`);
+    const solved = required(evaluateVariant({ design: sketch, catalog }), "variant").report();
+    return describeChartScope({ design: sketch, report: solved, journey: required(solved.journeys[0], "journey") });
+  });
+  expect(notes).toEqual([expect.stringMatching(/waits for\. Worker saturates earlier, at 200\sreq\/s\.$/), ""]);
 });
 
 describe("two journeys that share no component", () => {

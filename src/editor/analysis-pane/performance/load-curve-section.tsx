@@ -5,7 +5,7 @@ import { formatThroughput, peakRateOf } from "#src/core/metrics/headline-metrics
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -17,7 +17,7 @@ import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { kneeText, type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
+import { describeChartScope, kneeText, type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
 
 const views = labeledOptions({ latency: "Latency", throughput: "Throughput" });
@@ -49,6 +49,8 @@ export function LoadCurveSection(props: JourneyViewProps) {
       metricTitle: label.toLowerCase(),
     },
   }));
+  const scaling = report.withScaling ? "This chart shows the current instance counts, without scaling." : "";
+  const note = joinNonEmpty([describeChartScope(props), scaling], " ");
   return (
     <PaneSection
       id="load-curve"
@@ -62,10 +64,7 @@ export function LoadCurveSection(props: JourneyViewProps) {
         )}
       </div>
       <BlockView blocks={dataTable("Load thresholds", curve === null ? [pendingKneeRow, ...rows] : rows)} />
-      {saturationOf(report, journey) ? null : <PaneNote>This journey waits for nothing that saturates.</PaneNote>}
-      {report.withScaling !== undefined ? (
-        <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>
-      ) : null}
+      {note === "" ? null : <PaneNote>{note}</PaneNote>}
     </PaneSection>
   );
 }

@@ -1,7 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatLimitCause } from "#src/core/metrics/text/format-verdict.ts";
+import { isRaisedByScaling, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
@@ -78,4 +78,14 @@ export function loadThresholds(
     });
   }
   return thresholds.sort(ascending(({ load }) => load));
+}
+
+/** Says why the chart reaches past the design's saturation point. Empty if this journey waits for that component. */
+export function describeChartScope({ design, report, journey }: JourneyViewProps): string {
+  const own = saturationOf(report, journey);
+  if (own === undefined) return "This journey waits for nothing that saturates.";
+  const [first] = limitsOf(report).breakingLoads;
+  if (first === undefined || first.load >= own.load * 0.999) return "";
+  const earlier = `${nodeName(design, first.node)} saturates earlier, at ${formatRateAtLoad(report, first.load)}.`;
+  return `This chart covers only the components that this journey waits for. ${earlier}`;
 }
