@@ -56,6 +56,8 @@ function formatBill({ design }: SolvedState, report: AnalysisReport): readonly s
     .map((line) => `  ${costOwnerName(design, line)}, ${inSentence(costLineTitle(line))}: ${formatCostLine(line)}`);
 }
 
+const journeyMetricIds = ["offeredPerSecond", "completedPerSecond", "p50", "p95", "p99", "availability"] as const;
+
 function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
   const rows = nodes
     .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
@@ -108,7 +110,7 @@ export function formatDetails(
       dataTable(
         "Journeys",
         report.journeys.map((journey) => ({
-          ...journeyColumns(design, report, journey, "offeredPerSecond", "completedPerSecond", "p50", "p95", "p99"),
+          ...journeyColumns(design, report, journey, ...journeyMetricIds),
           SLOs: formatSloStatus(design, journey),
         })),
       ),

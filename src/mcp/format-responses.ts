@@ -141,8 +141,8 @@ export function formatAnalysisResponse(
       const facts = [
         formatRateOf(journey.offeredPerSecond),
         isFailing(report.verdict, journey) && formatOutcome(journey.outcome),
-        `p50 ${formatMetric(journeyMetrics.p50, journey)}`,
-        `p99 ${formatMetric(journeyMetrics.p99, journey)}`,
+        `p50 ${formatMetric(journeyMetrics.p50, journey, report)}`,
+        `p99 ${formatMetric(journeyMetrics.p99, journey, report)}`,
       ];
       const method = all[index - 1]?.exactness.model === model ? "same model" : model;
       return `${journeyName(design, journey.id)}: ${joinNonEmpty(facts, ", ")} (${solutionLabels[kind]}: ${method})`;

@@ -2,11 +2,13 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import { sharesOf, throughputOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
-import { formatMissingLatency, formatOutcome } from "../text/outcome-text.ts";
+import { formatMissingLatency, formatOutcome, formatWorstShare } from "../text/outcome-text.ts";
+import { lacksLatency } from "../worst-journey.ts";
 import { byDefinition, type MetricDefinition, metricsOf, utilizationLaw } from "./metric-definition.ts";
 import { availabilityFormula, outageExactness } from "./outage-metrics.ts";
 import { percentileFormula } from "./path-metrics.ts";
@@ -15,16 +17,24 @@ type LatencyContribution = JourneyReport["breakdown"][number];
 const totalMs = ({ serviceMs, waitMs, networkMs }: LatencyContribution): number =>
   serviceMs + (waitMs ?? 0) + networkMs;
 
-const latencyMetric = (
-  title: string,
-  percentile: keyof JourneyReport["latencyMs"],
-  shortTitle: string,
-): MetricDefinition<JourneyReport> => ({
-  title,
-  shortTitle,
+/** The fraction of requests that are slower than each statistic. The mean has none. */
+const tails = { mean: 1, p50: 0.5, p90: 0.1, p95: 0.05, p99: 0.01, p999: 0.001 } as const;
+type Statistic = keyof typeof tails;
+
+/** Returns the text for a missing latency, or for a percentile whose requests fail in an overload. Otherwise null. */
+export function replaceLatency(journey: JourneyReport, name: Statistic, report?: { verdict: Verdict }): string | null {
+  const { latencyMs, outcome } = journey;
+  if (latencyMs[name] === null) return formatMissingLatency(outcome);
+  if (report === undefined || outcome === null || !lacksLatency(report.verdict, journey)) return null;
+  return sharesOf(outcome).failed > tails[name] ? formatWorstShare(outcome) : null;
+}
+
+const latencyMetric = (percentile: Statistic, label: string = percentile): MetricDefinition<JourneyReport> => ({
+  title: `${label} latency`,
+  shortTitle: percentile === "mean" ? "Mean" : label,
   unit: "time",
   read: ({ latencyMs }) => latencyMs[percentile],
-  replacement: ({ latencyMs, outcome }) => (latencyMs[percentile] === null ? formatMissingLatency(outcome) : null),
+  replacement: (journey, report) => replaceLatency(journey, percentile, report),
   precision: ({ latencyMs, targets }) => (percentile === "mean" ? 3 : latencyDigits(latencyMs[percentile], targets)),
   formula: ({ analyticLatencyMs }) =>
     analyticLatencyMs !== undefined
@@ -68,12 +78,12 @@ export const journeyMetrics = metricsOf<JourneyReport>()({
     formula:
       "Failed requests are rejected, time out, or are never served. Slow ones succeed after they wait in a backlog. All components are up.",
   },
-  mean: latencyMetric("mean latency", "mean", "Mean"),
-  p50: latencyMetric("p50 latency", "p50", "p50"),
-  p90: latencyMetric("p90 latency", "p90", "p90"),
-  p95: latencyMetric("p95 latency", "p95", "p95"),
-  p99: latencyMetric("p99 latency", "p99", "p99"),
-  p999: latencyMetric("p99.9 latency", "p999", "p99.9"),
+  mean: latencyMetric("mean"),
+  p50: latencyMetric("p50"),
+  p90: latencyMetric("p90"),
+  p95: latencyMetric("p95"),
+  p99: latencyMetric("p99"),
+  p999: latencyMetric("p999", "p99.9"),
   availability: {
     title: "availability",
     unit: "availability",

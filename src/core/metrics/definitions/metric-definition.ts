@@ -84,7 +84,7 @@ export interface MetricDefinition<Row> {
   readonly replacement?: (row: Row, report?: Report) => string | null;
   /** Reduces the number of significant digits displayed. Explanations ignore it. */
   readonly digits?: number;
-  /** Returns the significant digits of a key metric, which its explanation also uses. Tables pass no report. */
+  /** Returns the significant digits of a key metric, which its explanation also uses. */
   readonly precision?: (row: Row, report?: Report) => number;
   /** Uses words instead of symbols, so that it needs no legend. */
   readonly formula: DynamicText<Row>;
@@ -144,10 +144,10 @@ export function formatMetric<Row>(metric: DisplayMetric<Row>, row: Row, report?:
   );
 }
 
-export function formatMetricCompact<Row>(metric: DisplayMetric<Row>, row: Row): string {
+export function formatMetricCompact<Row>(metric: DisplayMetric<Row>, row: Row, report?: Report): string {
   const amount = metric.read(row);
-  const format = amount === null || metric.replacement?.(row) ? undefined : compactFormatters[metric.unit];
-  return format === undefined ? formatMetric(metric, row) : format(amount, { digits: digitsOf(metric, row) });
+  const format = amount === null || metric.replacement?.(row, report) ? undefined : compactFormatters[metric.unit];
+  return format?.(amount, { digits: digitsOf(metric, row, report) }) ?? formatMetric(metric, row, report);
 }
 
 /** Returns the title for use next to an element's name: "mean queueing delay". */

@@ -31,7 +31,7 @@ export function journeyAppendix(context: ReportContext): Blocks {
     ...dataTable(
       "Journeys",
       report.journeys.map((journey) => ({
-        ...journeyColumns(design, report, journey, "offeredPerSecond", "p50", "p99"),
+        ...journeyColumns(design, report, journey, "offeredPerSecond", "p50", "p99", "availability"),
         Bottleneck: formatBottleneck(context, journey),
       })),
     ),

@@ -1,12 +1,13 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatThroughput, peakRateOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
-import { formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
-import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
+import { roundRateDown } from "#src/core/util/format-limit.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { type Blocks, heading, table } from "../document.ts";
 import { drawLatencyChart, type LatencyPanel } from "../latency-chart.ts";
@@ -22,26 +23,31 @@ export function loadCurveSection(context: ReportContext): Blocks {
   if (panels.length === 0 || peakRate === 0) return [];
   const titles = panels.map(({ title }) => title).join(", ");
   const limits = panels.flatMap(({ saturation }) =>
-    saturation === null ? [] : `${saturation.label} at ${formatRateAtLoad(report, saturation.rate / peakRate)}.`,
+    saturation === null ? [] : `${saturation.label} at ${formatThroughput(report, saturation.rate)}.`,
   );
   const label = report.load === 1 ? "Peak load" : `${formatMultiple(report.load)} peak load`;
   const image = drawLatencyChart(
     { current: { rate: report.load * peakRate, label }, panels },
     [`Latency by total traffic for ${titles}.`, ...unique(limits)].join(" "),
   );
-  const data = table(
-    ["Journey", "Total traffic", "p99 latency"],
-    panels.flatMap(({ title, rates, p99, saturation }) => [
-      ...p99.flatMap((ms, index) =>
-        ms === null || index % 3 !== 1 ? [] : [[title, formatRateOf(rates[index]), formatLatency(ms)]],
-      ),
-      ...(saturation === null ? [] : [[title, formatRateAtLoad(report, saturation.rate / peakRate), saturation.label]]),
-    ]),
-  );
+  const rows = panels.flatMap((panel) => sampleRows(report, panel));
+  const data = table(["Journey", "Total traffic", "p99 latency"], rows);
   return [
     heading(2, `Latency versus load${report.withScaling !== undefined ? ", without scaling" : ""}`),
     { type: "chart", image, data },
   ];
+}
+
+function sampleRows(report: AnalysisReport, { title, rates, p99, saturation }: LatencyPanel): readonly string[][] {
+  // The saturation point is rounded down, so a sample just below it can look larger.
+  const limit = saturation
+    ? roundRateDown(saturation.rate, throughputDigits(report, saturation.rate))
+    : Number.MAX_VALUE;
+  const rows = rates.flatMap((rate, index) => {
+    const isShown = index % 3 === 1 && p99[index] != null && roundToDigits(rate, 3) < limit;
+    return isShown ? [[title, formatRateOf(rate), formatLatency(p99[index] ?? null)]] : [];
+  });
+  return saturation ? [...rows, [title, formatThroughput(report, saturation.rate), saturation.label]] : rows;
 }
 
 function buildPanel(

@@ -1,15 +1,17 @@
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
+import { replaceLatency } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { type RankedJourney, rankJourneys } from "#src/core/metrics/rank-journeys.ts";
 import { formatLoadCaveat } from "#src/core/metrics/text/availability-text.ts";
-import { formatSloValues, sloMetric } from "#src/core/metrics/text/format-verdict.ts";
+import { formatJourneyAvailability, formatSloValues, sloMetric } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLikely, formatResultRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
-import { formatMissingLatency, formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+import { formatOutcome, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
 import { isFailing } from "#src/core/metrics/worst-journey.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import type { SloResult, Verdict } from "#src/core/results/verdict-report.ts";
-import { formatAvailability, formatRateOf } from "#src/core/util/format.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
@@ -42,23 +44,25 @@ export function sloSection(context: SloContext, withRanges: boolean): Blocks {
         ? "Likely ranges are the 10th to 90th percentile. They cover the cases without an overload."
         : "",
       formatLoadCaveat(context.report),
-      ranked.some(differsFromTile)
+      ranked.some((row) => differsFromTile(row, context.report))
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
         : "",
     ),
   ];
 }
 
-function differsFromTile({ journey, slos }: RankedJourney): boolean {
+function differsFromTile({ journey, slos }: RankedJourney, report: AnalysisReport): boolean {
   const slo = slos.find(({ type }) => type === "latency");
-  const { p99 } = journey.latencyMs;
-  if (slo?.type !== "latency" || slo.percentile !== 99 || !isEvaluated(slo) || p99 === null) return false;
-  return formatLatency(slo.actual, journey.targets) !== formatLatency(p99, journey.targets);
+  if (slo?.type !== "latency" || slo.percentile !== 99 || !isEvaluated(slo)) return false;
+  if (replaceLatency(journey, "p99", report) !== null) return false;
+  return formatLatency(slo.actual, journey.targets) !== formatLatency(journey.latencyMs.p99, journey.targets);
 }
 
 function sloRow({ design, report, likely }: SloContext, row: RankedJourney, withRanges: boolean): readonly Cell[] {
   const { journey, slos } = row;
-  const [latency, availability] = ["latency", "availability"].map((wanted) => slos.find(({ type }) => type === wanted));
+  const latency = slos.find((slo) => slo.type === "latency");
+  const availability = slos.find((slo) => slo.type === "availability");
+  const uptime = formatJourneyAvailability(report.verdict, journey);
   const noted = (cell: RichCell, note: string | null | undefined, prefix = ""): RichCell =>
     withRanges && note ? { ...cell, note, inlineNote: prefix + note } : cell;
   const predicted = (slo: SloResult): Cell =>
@@ -69,26 +73,28 @@ function sloRow({ design, report, likely }: SloContext, row: RankedJourney, with
     );
   const chance = itemById(likely?.journeys ?? [], journey.id)?.overloadChance;
   const overload = slos.length === 0 || isFailing(report.verdict, journey) ? null : formatLikely(null, chance);
-  const { p99 } = journey.latencyMs;
   const status = statusOf(row, report.verdict, likely ?? null);
   const p99Text =
-    p99 !== null ? `p99: ${formatLatency(p99, journey.targets)}` : formatMissingLatency(journey.outcome).toLowerCase();
+    replaceLatency(journey, "p99", report)?.toLowerCase() ??
+    `p99: ${formatLatency(journey.latencyMs.p99, journey.targets)}`;
   return [
     noted({ text: journeyName(design, journey.id) }, overload),
     formatRateOf(journey.offeredPerSecond),
     ...(latency === undefined
       ? ["none", p99Text]
       : [`${sloMetric(latency).replace(" latency", "")} ≤ ${formatSloValues(latency).target}`, predicted(latency)]),
-    ...(availability === undefined
-      ? ["none", formatAvailability(journey.availability)]
-      : [`≥ ${formatSloValues(availability).target}`, predicted(availability)]),
+    availability === undefined ? "none" : `≥ ${formatSloValues(availability).target}`,
+    availability === undefined || availability.outcome !== undefined ? uptime : predicted(availability),
     slos.length === 0 ? status : { ...status, text: withRouteNote(status.text, design, journey.id) },
   ];
 }
 
 function statusOf({ journey, slos }: RankedJourney, verdict: Verdict, likely: LikelyRanges | null): RichCell {
   const missed = slos.filter((slo) => !slo.met && isEvaluated(slo));
-  if (missed.some((slo) => sloOutlook(slo, likely) === null)) return { text: "Missed", tone: "missed" };
+  // The availability column counts only outages, so the status gives the reason.
+  const note = missed.some((slo) => "outcome" in slo) ? formatWorstShare(journey.outcome) : "";
+  if (missed.some((slo) => sloOutlook(slo, likely) === null))
+    return { text: "Missed", tone: "missed", ...(note && { note, inlineNote: note }) };
   if (missed.length > 0)
     return { text: "At risk", tone: "missed", note: "estimate misses it", inlineNote: "estimate misses it" };
   if (slos.length === 0) return { text: isFailing(verdict, journey) ? formatOutcome(journey.outcome) : "No SLO" };

@@ -4,7 +4,12 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatSloValues, sloMetric, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
+import {
+  formatJourneyAvailability,
+  formatSloValues,
+  sloMetric,
+  verdictStatus,
+} from "#src/core/metrics/text/format-verdict.ts";
 import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -12,6 +17,7 @@ import { isSinglePoint } from "#src/core/risks/listed-risks.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { digitsAgainst } from "#src/core/util/precision.ts";
 import type { Block } from "../document.ts";
@@ -43,13 +49,14 @@ export function buildSloRows({
   return report.verdict.slos.map((slo) => {
     const { target, actual } = formatSloValues(slo);
     const measured = sloMetric(slo);
+    const failing = slo.type === "availability" && slo.outcome && itemById(report.journeys, slo.journey);
     const [outlook, range] = likely === undefined ? [] : [sloOutlook(slo, likely), formatSloRange(slo, likely)];
     return {
       key: slo.type === "budget" ? measured : `${slo.journey} ${measured}`,
       journey: slo.type === "budget" ? "Whole design" : journeyName(design, slo.journey),
       measured,
       objective: `${slo.type === "availability" ? "at least" : "at most"} ${target}`,
-      result: actual,
+      result: failing ? `${formatJourneyAvailability(report.verdict, failing)}, but ${actual}` : actual,
       isMet: slo.met,
       status: slo.met ? "met" : isEvaluated(slo) ? "MISSED" : "UNKNOWN",
       outlook: outlook ? `${outlook}${range ? ` (${range.replace("likely ", "")})` : ""}` : "",

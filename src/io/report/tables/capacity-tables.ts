@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { formatSlo, formatSloValues } from "#src/core/metrics/text/format-verdict.ts";
 import {
   describeChangeReason,
   describeSloMiss,
@@ -8,7 +8,7 @@ import {
   formatLatencyContributor,
   formatPlannedSlo,
 } from "#src/core/planning/instances/describe-plan.ts";
-import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import type { InstancePlan, PlannedTarget } from "#src/core/planning/instances/instance-plan.ts";
 import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
@@ -20,6 +20,14 @@ const maxContributors = 3;
 
 const formatBusy = (value: number | null): string => (value === null ? "unbounded" : formatUtilization(value));
 const formatMetCount = ({ slos }: Verdict): string => `${slos.filter(({ met }) => met).length} of ${slos.length}`;
+
+/** Says why an SLO has no latency, in the words of the verdict: "20% fail" or "unbounded". */
+function formatMissingLatency({ slos }: Verdict, { journey, percentile }: PlannedTarget): string {
+  const slo = slos.find(
+    (each) => each.type === "latency" && each.journey === journey && each.percentile === percentile,
+  );
+  return slo === undefined ? NO_VALUE : formatSloValues(slo).actual;
+}
 
 /** Shows a capacity plan's effect on SLOs, its changes, and the problems that scaling out can't fix. */
 export function capacityBlocks(design: Design, plan: InstancePlan): Blocks {
@@ -41,14 +49,13 @@ export function capacityBlocks(design: Design, plan: InstancePlan): Blocks {
       ...(after.verdict.slos.length === 0
         ? []
         : [row("SLOs met", [before.verdict, after.verdict].map(formatMetCount))]),
-      ...plan.targets.map((target) =>
-        row(
-          `${formatPlannedSlo(design, target)} (SLO: ${formatDurationMs(target.ms)})`,
-          formatLatencyChange(target.beforeMs, target.afterMs, [target]).map((text) =>
-            text.replace(NO_VALUE, "unbounded"),
-          ),
-        ),
-      ),
+      ...plan.targets.map((target) => {
+        const [now, planned] = formatLatencyChange(target.beforeMs, target.afterMs, [target]);
+        return row(`${formatPlannedSlo(design, target)} (SLO: ${formatDurationMs(target.ms)})`, [
+          target.beforeMs === null ? formatMissingLatency(before.verdict, target) : now,
+          target.afterMs === null ? formatMissingLatency(after.verdict, target) : planned,
+        ]);
+      }),
     ]),
     ...titledList("Planned changes", [
       ...plan.changes.map((change) => [

@@ -7,6 +7,7 @@ import {
   metricHeading,
   metricTitle,
 } from "#src/core/metrics/definitions/metric-definition.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, type TableBlock, table } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
@@ -39,9 +40,10 @@ export function metricCells<Row, Name extends string>(
   definitions: Readonly<Record<Name, DisplayMetric<Row>>>,
   row: Row,
   subject: MetricOwner,
+  report?: AnalysisReport,
 ) {
   const cell = (name: Name, overrides?: Partial<RichCell>): RichCell => ({
-    text: formatMetricCompact(definitions[name], row),
+    text: formatMetricCompact(definitions[name], row, report),
     value: definitions[name].read(row),
     // TypeScript can't relate the names of the definitions to the subject's group of metrics.
     metric: { ...subject, figure: name } as MetricReference,

@@ -11,7 +11,6 @@ import {
   formatImprovementUnits,
   sortByCostEffectiveness,
 } from "#src/core/metrics/text/availability-text.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -106,8 +105,7 @@ function journeyRow({ design, report }: Context, journey: JourneyReport): TableR
       text: journeyName(design, id),
       note: target === undefined ? "" : `${isMissed ? "Misses" : "Meets"} its ${formatPercent(target)} SLO`,
     },
-    Availability: metricCells(journeyMetrics, journey, { of: "journey", id }).cell("availability", {
-      text: formatJourneyAvailability(report.verdict, journey),
+    Availability: metricCells(journeyMetrics, journey, { of: "journey", id }, report).cell("availability", {
       tone: isMissed ? "missed" : "info",
       note: isMissed && journey.availability >= (target ?? 1) ? `At this load: ${formatOutcome(journey.outcome)}` : "",
     }),

@@ -2,10 +2,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { formatMetric, metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
+import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
 import { hopMetrics, latencyTargetMetric } from "#src/core/metrics/definitions/path-metrics.ts";
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -16,19 +15,15 @@ import { dataTable, factTable, mergeByNode, metricCells, nodeCell, type TableRow
 
 const percentiles = ["mean", "p50", "p90", "p95", "p99", "p999"] as const;
 
-/** Returns a journey's name, the given metrics, and its availability. */
+/** Returns a journey's name and the given metrics. */
 export function journeyColumns(
   design: Design,
-  { verdict }: AnalysisReport,
+  report: AnalysisReport,
   journey: JourneyReport,
   ...names: readonly (keyof typeof journeyMetrics)[]
 ): TableRow {
-  const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id: journey.id });
-  return {
-    Journey: journeyName(design, journey.id),
-    ...columns(...names),
-    Availability: cell("availability", { text: formatJourneyAvailability(verdict, journey) }),
-  };
+  const { columns } = metricCells(journeyMetrics, journey, { of: "journey", id: journey.id }, report);
+  return { Journey: journeyName(design, journey.id), ...columns(...names) };
 }
 
 /** Shows one journey's latency distribution, its SLOs, and its throughput. */
@@ -37,7 +32,7 @@ export function journeyTable(
   journey: JourneyReport,
 ): Blocks {
   const { id, latencyMs, targets, maxPerSecond, bottleneck, closed } = journey;
-  const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id });
+  const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id }, report);
   const latencies = percentiles.flatMap((name) => {
     const ms = latencyMs[name];
     const meter = ms === null ? 0 : ms / (latencyMs.p999 || 1);
@@ -53,13 +48,11 @@ export function journeyTable(
   const users = closed && metricCells(closedJourneyMetrics, closed, { of: "closed", id });
   return factTable(`Latency and throughput of ${journeyName(design, id)}`, {
     ...Object.fromEntries([...latencies, ...slos]),
-    ...columns("completedPerSecond", "failedShare"),
-    Availability: cell("availability", { text: formatJourneyAvailability(report.verdict, journey) }),
+    ...columns("completedPerSecond", "failedShare", "availability"),
     "Journey rate at saturation":
       maxPerSecond === null || bottleneck === null
         ? ""
         : cell("maxPerSecond", {
-            text: formatMetric(journeyMetrics.maxPerSecond, journey, report),
             note: `${nodeName(design, bottleneck)}${report.withScaling === undefined ? "" : ", without scaling"}`,
           }),
     "Retry amplification": journey.retryAmplification > 1 ? cell("retryAmplification") : "",
