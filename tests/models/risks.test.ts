@@ -23,7 +23,7 @@ describe("risks", () => {
   it("structure.saturated fires at 120 req/s on a 100 req/s component, but not at 99 req/s", () => {
     const [risk] = risks(service(serves(10), 120), "structure.saturated");
     expect(risk).toMatchObject({ severity: "critical", nodes: ["a"] });
-    expect(risk?.evidence["arrivalsPerSecond"]).toBeCloseTo(120, 9);
+    expect(risk?.evidence["demandPerSecond"]).toBeCloseTo(120, 9);
     expect(risk?.evidence["capacityPerSecond"]).toBeCloseTo(100, 9);
     expect(risk?.evidence["backlogGrowthPerSecond"]).toBeCloseTo(20, 9);
     expect(risk?.title).toBe("a is overloaded");
