@@ -4,8 +4,6 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { descending } from "#src/core/util/collections.ts";
 import { formatMultiple, formatNumber } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -14,11 +12,12 @@ import type { CheckResult } from "./evaluate-test.ts";
 import { categoryOf } from "./node-queries.ts";
 import { hasSetting } from "./sketch/assume-settings.ts";
 
-function overloadedNodes({ nodes }: AnalysisReport): readonly NodeReport[] {
-  return nodes.filter(isOverloaded).sort(descending((node) => node.demandUtilization));
+/** Uses the verdict's order, so that an interview blames the same component as the headline. */
+function overloadedNodes({ nodes, verdict }: AnalysisReport): readonly NodeReport[] {
+  return (verdict.overloads ?? []).flatMap(({ node }) => itemById(nodes, node) ?? []);
 }
 
-/** Returns the most overloaded node that a journey's requests wait for, if there is one. */
+/** Returns the worst overload that a journey's requests wait for, if there is one. */
 export function findOverloadedNode({ report, sketch }: AnalyzedDesign, journey: JourneyReport): NodeReport | undefined {
   // The breakdown ends at a call that always times out.
   const drawn = sketch?.reading.paths.find((path) => path.journey === journey.id)?.nodes ?? [];
@@ -48,7 +47,7 @@ export function describeOverload({ design, report }: AnalyzedDesign): string | n
 /** Returns the fields that mark a failed condition as the result of an overload, by default of the worst one. */
 export function overloadFailure(
   analyzed: AnalyzedDesign,
-  id: string | null = bottleneckOf(analyzed.report),
+  id: string | null = overloadedNodes(analyzed.report)[0]?.id ?? bottleneckOf(analyzed.report),
 ): Pick<CheckResult, "isOfOverload" | "cause" | "advice"> {
   return {
     isOfOverload: true,
