@@ -61,6 +61,13 @@ test.each([
   expect(risks.filter(({ rule }) => rule === "target.latency-missed")).toHaveLength(count);
 });
 
+test("an overload that fails only part of a journey stands for its SLO", () => {
+  const text = "users 5000/s p99 < 2s -> api x9\napi -> backend x1: 50%, timeout 1s";
+  const { risks, verdict } = solve(sketchFrom(text)).report;
+  expect(verdict.slos).toMatchObject([{ met: false, errorRate: expect.closeTo(0.5) }]);
+  expect(risks.filter(({ rule }) => rule === "target.latency-missed")).toEqual([]);
+});
+
 test("explains an overload only if it's within the quota", () => {
   const { design, points } = subjectOf(sketchFrom(stressedSketch(4).replace(/\nstaff.*/, "")));
   const details = points.slice(1, 3).map(({ report }) => leadSentence(design, report()).detail);

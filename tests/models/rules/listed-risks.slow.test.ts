@@ -158,7 +158,7 @@ it.each([
   ["users 900/s -> api -> mysql; scheduler 3/s -> worker -> mysql: x20 in a transaction", /Worker competes/],
   ["users 100/s -> api -> a (mysql): on write; api -> b (mysql): on read; a => b", /replica goes down, \d+.reads/],
   ["users 90/s p99 < 400ms -> api -> duo (external) 350 ms", /async if they don't need its result/],
-  ["users writes 300/s p99 < 3s -> api -> stripe", /^Stripe is overloaded.*Also: .* latency SLO/],
+  ["users writes 300/s p99 < 3s -> api -> ses", /^Amazon SES rate limits.*Also: .* latency SLO/],
   ["users reads 90/s 99.97% availability -> alb -> api -> postgres x1", /outage.*Also:.*availability SLO/],
   ["users 3000/s -> alb -> api x2", /instance outage.*depends on the default capacity of API/],
 ])("describes the cause in %s", (text, expected) => {

@@ -1,4 +1,3 @@
-import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
 import { downtimeMinutes, fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
@@ -8,7 +7,7 @@ import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts"
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
-import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
@@ -60,13 +59,20 @@ function defaultBehind({ name, definition, metrics }: NodeFacts, rejects: boolea
 
 type SloCheck = (context: StructureContext) => readonly StructuralFinding[];
 
-/** An overload's risk stands for the SLOs that it breaks. This adds those that are missed even without it. */
+/** Whether an overload or an outage harms the journey. Its risk then stands for the SLOs that it breaks. */
+function hasOtherCause({ verdict: { overloads = [] } }: AnalysisReport, { id, outcome }: JourneyReport): boolean {
+  const isStopped = outcome !== null && (isBacklogged(outcome) || isDown(outcome));
+  return isStopped || overloads.some(({ journeys }) => journeys.includes(id));
+}
+
+/** Adds the SLOs that an overloaded journey misses even without the overload. */
 function withHiddenMisses(check: SloCheck): SloCheck {
   return (context) => {
     const found = check(context);
     const isHidden = ({ at: [id] = [] }: StructuralFinding): boolean => {
       const journey = context.report.journeys.find((each) => each.id === id);
-      return journey !== undefined && !hasSteadyState(journey) && !found.some(({ at }) => at?.[0] === id);
+      const isReported = found.some(({ at }) => at?.[0] === id);
+      return journey !== undefined && hasOtherCause(context.report, journey) && !isReported;
     };
     const hidden = context.relieved ? check(context.relieved).filter(isHidden) : [];
     return [...found, ...hidden.map((each) => ({ ...each, impact: `With the overload fixed: ${each.impact}` }))];
@@ -82,9 +88,7 @@ export const latencyMissed: StructuralRule = {
   check: withHiddenMisses(({ report, design, nameOf }) =>
     design.journeys.flatMap(({ id, name, targets, outcome }) => {
       const journey = itemById(report.journeys, id);
-      // The overload or the outage is reported instead.
-      if (journey === undefined || isBacklogged(outcome) || isDown(outcome) || journey.offeredPerSecond === 0)
-        return [];
+      if (journey === undefined || hasOtherCause(report, journey) || journey.offeredPerSecond === 0) return [];
       if (journey.targets.some(({ isNotEvaluated }) => isNotEvaluated)) return [];
       return targets
         .filter(({ met }) => !met)
@@ -166,7 +170,7 @@ export const availabilityMissed: StructuralRule = {
       if (
         sloTarget === undefined ||
         journey === undefined ||
-        ((isBacklogged(outcome) || isDown(outcome)) && availability >= sloTarget)
+        (hasOtherCause(report, journey) && availability >= sloTarget)
       )
         return [];
       const isCausedByLoad = availability >= sloTarget;
