@@ -159,7 +159,8 @@ export class FluidQueue {
       );
       this.load = Math.max(this.load, load);
       // Blocked callers hold this queue at a steady length. The backlog is theirs.
-      const isHeld = this.#isThrottled && !isFull && Math.abs(end.value - start) < maxHeldDrift * rate * seconds;
+      const isSteady = Math.abs(end.value - start) < maxHeldDrift * Math.min(start, rate * seconds);
+      const isHeld = this.#isThrottled && isSteady && !isFull;
       if (!isHeld && (hasBacklog || saturates(load))) this.servedLate += served;
       this.served += served;
       this.rejected += isFull ? available - served - limit / seconds : end.value / patienceSeconds;
@@ -191,7 +192,7 @@ export class FluidQueue {
   }
 }
 
-/** A queue is steady if its length changes at less than this fraction of its capacity. */
+/** A queue is steady if a step changes it by less than this fraction of both its length and the requests served. */
 const maxHeldDrift = 0.01;
 
 /** Smaller rates and lengths are rounding errors. */

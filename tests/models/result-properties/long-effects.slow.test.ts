@@ -32,13 +32,15 @@ test.each(designs)("a long spike or outage of $id ends with the steady outcomes"
     const { network, settled } = timed(design, lasting);
     // The timeline drops a request after a minute in a queue, and a fallback then serves it. In a steady state, it waits.
     const isRescued = hasFallback && network.queues.some(({ expiring }) => expiring > 0);
+    // The timeline's rates have a tolerance of 0.2%, so it can't tell whether such a queue reaches a timeout.
+    const isAtCapacity = settled.loads().some(({ demandUtilization }) => Math.abs(demandUtilization - 1) < 0.002);
     for (const [index, outcome] of outcomesOf(network).entries()) {
       const timeline = sharesOf(outcome);
       const steady = sharesOf(present(settled.solution().journeys[index]?.outcome));
       const label = JSON.stringify({ journey: settled.compiled.model.journeyIds[index], effects, timeline, steady });
       expect.soft(Math.abs(timeline.ok - steady.ok), label).toBeLessThan(tolerance);
       expect.soft(timeline.failed - steady.failed, label).toBeLessThan(tolerance);
-      if (!isRescued) expect.soft(steady.failed - timeline.failed, label).toBeLessThan(tolerance);
+      if (!isRescued && !isAtCapacity) expect.soft(steady.failed - timeline.failed, label).toBeLessThan(tolerance);
     }
   }
 });

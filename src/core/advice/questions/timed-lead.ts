@@ -99,13 +99,14 @@ function isSevere({ recoveryMs, lostMessages, deadLetters, journeys }: TimedImpa
 function quoteOutage(
   design: Design,
   outage: Consequence,
-  { durationMs, failedRequests }: TimedImpact,
+  { durationMs, failedRequests, slowRequests }: TimedImpact,
 ): { readonly text: string; readonly condition?: string; readonly phase: "brief" | "lasting" } | null {
   const brief = outage.transition ?? outage.interruption;
   if (outage.journeys.some(isWorse) && durationMs > (brief?.lastsMs ?? 0)) {
-    // The table is a steady state, and a queue fails no requests until it's full.
+    // The table is a steady state, and a queue fails no requests until it's full or they time out.
     const steadyCount = (addedFailuresPerSecond(outage) * durationMs) / 1000;
-    const isAbsorbed = isBacklogged(outage.after) && failedRequests + 1 < steadyCount / 2;
+    const isQueued = isBacklogged(outage.after) || slowRequests > 0;
+    const isAbsorbed = isQueued && failedRequests + 1 < steadyCount / 2;
     if (isAbsorbed && failedRequests <= 1) return null;
     const condition = isAbsorbed ? "once queues are full, " : "";
     return { text: describeOutageImpact(design, outage), condition, phase: "lasting" };

@@ -3,6 +3,7 @@ import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
+import { reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { solve } from "../../support/solved-state.ts";
 import { type DesignText, designOf, present } from "../design-reports.ts";
 import { serves, spike, twoServices } from "./timeline-designs.ts";
@@ -83,4 +84,13 @@ test("a spike says that the analysis fails the requests that a fallback serves a
   );
   expect(impact?.failedRequests).toBe(0);
   expect(notes.join(" ")).toContain("as in the analysis, 50% of requests fail and 50% are slow.");
+});
+
+test("an outage whose backlog stays below the timeout makes requests slow, and fails none", () => {
+  const design = present(reviewedDesigns.find(({ id }) => id === "shop-by-service")).open();
+  // The rest get 801 req/s and handle 800, so the wait reaches 4.5 s in an hour.
+  const effects = [{ type: "down", target: "elasticsearch", amount: 1, forMs: 3_600_000 }] as const;
+  const answer = present(valueOrNull(runToEnd(answerQuestion(solve(design), { type: "failure", effects }))));
+  expect(Number(answer.impact?.slowRequests) / (800 * 3600)).toBeCloseTo(1, 1);
+  expect(`${answer.result} ${answer.reason}`).toMatch(/^No requests fail, but.* In a longer outage, Search is down/);
 });
