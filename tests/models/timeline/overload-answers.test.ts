@@ -45,7 +45,11 @@ test("the p99 row shows the journey whose slow requests time out, although its s
 
 test("a spike that multiplies the usual failures reports an unchanged error rate", () => {
   // Every search times out: 20 of the 200 req/s.
-  expect(answerOf(withSearch(10), spike(2, 3600)).result).toMatch(/^The error rate stays at 10%/);
+  const { result, reason, outcome, rows } = answerOf(withSearch(10), spike(2, 3600));
+  expect(result).toMatch(/^The error rate stays at 10%/);
+  expect(reason).toMatch(/^because search is already overloaded\. In total, about 140,000 requests fail/);
+  expect(outcome).toBe("bad");
+  expect(rows.find(({ label }) => label.startsWith("Recovery"))?.whatIf.text).toBe("Still overloaded");
 });
 
 const throttled = pipeline(serves(1000), {}, { rateLimitPerSecond: 14, latencyMs: 1 }, "external-api");

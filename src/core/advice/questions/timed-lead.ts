@@ -2,6 +2,7 @@ import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { overloadedComponents } from "#src/core/metrics/text/lead-sentence.ts";
 import { describeOutcome, formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
@@ -75,6 +76,11 @@ export function timedLead(
   const others = [...losses, ...backlog, ...fallbacks, ...recovery];
   if (others.length > 0) return lead(`${unchanged}, but ${joinWithAnd(others)}`, mainCause(state, effects, timed));
   const failures = effects.filter(({ type }) => type !== "traffic").map((effect) => describeEffect(design, effect));
+  const [overloaded] = overloadedComponents(state.report);
+  if (hasUsualErrors && overloaded !== undefined && failures.length === 0) {
+    const cause = `${nodeName(design, overloaded)} is already overloaded`;
+    return { ...lead(unchanged, cause, [`in total, ${describeCount(impact)}`]), outcome: "bad" };
+  }
   const isBehind = growing.length > 0 || isBacklogged(impact.before);
   const noBacklog = isBehind ? "and no new backlog builds up." : "and no backlog builds up.";
   return {

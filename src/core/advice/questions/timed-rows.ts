@@ -1,6 +1,9 @@
 import { journeyName } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { replaceLatency } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
 import type { TimedResult } from "#src/core/transient/timed-impact.ts";
@@ -36,8 +39,15 @@ export function totalFailed({ journeys }: TimedImpact, side?: keyof OutcomeChang
 /** A p99 that grows by more than this factor is marked as worse. */
 const worseP99Factor = 1.5;
 
-/** The p99 covers only successes, so it can even fall if the slowest 1% of requests fail. */
-const failsTail = (journey: TimedJourney): boolean => journey.failedRequests > 1 && failedShareOf(journey) > 0.01;
+/** The p99 covers only successes, so it can even fall if this share of requests fails. */
+const tailShare = 0.01;
+
+const failsTail = (journey: TimedJourney): boolean => journey.failedRequests > 1 && failedShareOf(journey) > tailShare;
+
+function usualLatencyOf(journey: JourneyReport, report: AnalysisReport): string {
+  const { p99 } = journey.latencyMs;
+  return p99 === null ? "Overloaded" : (replaceLatency(journey, "p99", report) ?? formatLatency(p99, journey.targets));
+}
 
 /** Returns the journey whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
 export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): TimedJourney | undefined {
@@ -73,20 +83,16 @@ export function timedRows(
     result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => countCell(impact[key]))] : [];
   const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
   const latency = before && {
-    ...row(
-      "p99 latency",
-      before.latencyMs.p99 === null ? "Overloaded" : formatLatency(before.latencyMs.p99, before.targets),
-      ({ journeys }) => {
-        const after = itemById(journeys, before.id);
-        const { p99Ms = null, isDown } = after ?? {};
-        if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
-        const text = formatLatency(p99Ms, before.targets);
-        if (after && failsTail(after)) return [`${text} (excludes errors)`, true];
-        const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
-        const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
-        return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
-      },
-    ),
+    ...row("p99 latency", usualLatencyOf(before, state.report), ({ journeys }) => {
+      const after = itemById(journeys, before.id);
+      const { p99Ms = null, isDown } = after ?? {};
+      if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
+      const text = formatLatency(p99Ms, before.targets);
+      if (after && failedShareOf(after) > tailShare) return [`${text} (excludes errors)`, failsTail(after)];
+      const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
+      const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
+      return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
+    }),
     subject: journeyName(state.design, before.id),
   };
   const { growing } = result;
@@ -117,8 +123,10 @@ export function timedRows(
     ),
     ...rowIfAny("Lost messages", "lostMessages"),
     ...rowIfAny("Dead-lettered messages", "deadLetters"),
-    row("Recovery after it ends", NO_VALUE, ({ recoveryMs }) => {
+    row("Recovery after it ends", NO_VALUE, (impact, { normal }) => {
+      const { recoveryMs } = impact;
       if (recoveryMs === null) return ["Never", true];
+      if (alreadyFails(impact) && normal.loads().some(isOverloaded)) return ["Still overloaded", true];
       return recoveryMs < 1000 ? ["Immediate", false] : [duration(recoveryMs), true];
     }),
     row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]),
