@@ -9,7 +9,7 @@ import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-desi
 import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { keyBy, unique } from "#src/core/util/collections.ts";
-import { formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatNumber, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { type Blocks, paragraphs, type RichCell, table, titledList } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
@@ -60,6 +60,7 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
         ]),
       ),
     ),
+    ...throttlingTable(design, report),
     ...table(
       ["Time (first run)", "Event", "Location", "Amount"],
       happenings
@@ -81,6 +82,15 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
       [...totals.run, ...totals.journeys].map((fact) => fact.join(": ")),
     ),
   ]).join("\n");
+}
+
+/** A rate limit can reject most calls while the servers behind it are nearly idle. */
+function throttlingTable(design: Design, { nodes }: SimulationReport): Blocks {
+  const rows = nodes.flatMap(({ id, rateLimit }) => {
+    if (rateLimit === null || rateLimit.passedPerSecond >= rateLimit.askedPerSecond) return [];
+    return [[nodeName(design, id), formatRate(rateLimit.askedPerSecond), formatRate(rateLimit.passedPerSecond)]];
+  });
+  return table(["Rate limited", "Calls", "Admitted"], rows);
 }
 
 function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): readonly Measurement[] {

@@ -228,3 +228,13 @@ test("simulate stops without a result on SIGINT", async () => {
   expect(signal).toBe("SIGINT");
   expect(stdout).toBe("");
 });
+
+test("lists the calls that a quota rejects, because its servers look idle", () => {
+  const file = join(folder, "quota.txt");
+  writeFileSync(file, "users writes 200/s -> api -> stripe");
+  const { stdout } = runCli(["simulate", file, "--replications", "1", "--seconds", "60"]);
+  const [, calls, admitted] = /Rate limited.*\nStripe +([\d.]+)\/s +([\d.]+)\/s/.exec(stdout) ?? [];
+  // 12,000 Poisson arrivals vary by about 1%.
+  expect(Math.abs(Number(calls) - 200)).toBeLessThan(8);
+  expect(Math.abs(Number(admitted) - 100)).toBeLessThan(4);
+});

@@ -1,6 +1,8 @@
+import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
 import { type MeasuredRates, measuredOutcome, unfinishedRate } from "#src/core/compile/simulation/measured-outcome.ts";
 import { isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { formatWorstShare } from "../text/outcome-text.ts";
 import { type Completion, maxRecentPoints, recentCompletion, sumRates } from "./completion-rate.ts";
 
 export interface LiveTraffic {
@@ -26,6 +28,12 @@ export const isJourneyDown = ({ outcome, status }: LiveTraffic): boolean =>
   outcome !== null && isDown(outcome) && status !== "ok";
 
 export const liveFailedShare = ({ outcome }: LiveTraffic): number => (outcome === null ? 0 : sharesOf(outcome).failed);
+
+/** Returns "20% fail" if so many requests fail that the latency of the rest misleads. Otherwise null. */
+export function formatLiveFailures(traffic: LiveTraffic | undefined): string | null {
+  const fails = traffic?.status === "failing" && liveFailedShare(traffic) > maxErrorRate;
+  return fails ? formatWorstShare(traffic.outcome) : null;
+}
 
 /** Returns the length of each point's interval. It's a guess until there are two points. */
 export function secondsPerPoint([first, second]: readonly SeriesPoint[]): number {

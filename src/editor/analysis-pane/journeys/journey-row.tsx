@@ -5,7 +5,7 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { setJourneyOperation, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
-import { isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
+import { formatLiveFailures, isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
 import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
 import { isFailing } from "#src/core/metrics/worst-journey.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -111,7 +111,9 @@ function SimulatedP99Latency({ journey }: { readonly journey: Journey }) {
     const now = live?.journeys.get(journey.id);
     return now !== undefined && isJourneyDown(now);
   });
+  const failing = useUi(playbackSlice, ({ live }) => formatLiveFailures(live?.journeys.get(journey.id)));
   if (isDown) return <P99Cell text="Down" problem="No requests succeed" />;
+  if (failing !== null) return <P99Cell text={failing} problem="Requests fail" />;
   const isMissed = sustainedMs > (p99SloOf(journey) ?? Number.POSITIVE_INFINITY);
   const text = p99Ms === null ? NO_VALUE : formatCompactDuration(p99Ms);
   return <P99Cell text={text} problem={isMissed ? missedSloText : null} />;
