@@ -40,7 +40,7 @@ async function readRate(page: Page, rowName: string, metric: string): Promise<nu
   return Number(match[1]) * (match[2] === "M" ? 1e6 : 1);
 }
 
-test("adding instances raises capacity and can be undone", { tag: "@quick" }, async ({ page }) => {
+test("adding instances raises capacity and can be undone", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {

@@ -1,9 +1,10 @@
 import { metaPolicy } from "#src/server/security-headers.mjs";
 import { expect, test } from "./support/test.ts";
 
-test("a design loads without contacting another host, and only the simulation worker can run WebAssembly", {
-  tag: "@quick",
-}, async ({ page, baseURL }) => {
+test("a design loads without contacting another host, and only the simulation worker can run WebAssembly", async ({
+  page,
+  baseURL,
+}) => {
   const origins = new Set<string>();
   page.on("request", (request) => origins.add(new URL(request.url()).origin));
   const workers = ["analysis", "local-backup"].map((name) =>

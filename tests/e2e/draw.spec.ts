@@ -71,9 +71,9 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
   await expect(componentNode(page, "Redirect API")).toBeVisible();
 });
 
-test("the keyboard can add, connect, move, duplicate, and delete components, with full undo and redo", {
-  tag: "@quick",
-}, async ({ page }) => {
+test("the keyboard can add, connect, move, duplicate, and delete components, with full undo and redo", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
 
   await addComponent(page, "client");
