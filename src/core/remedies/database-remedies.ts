@@ -177,6 +177,7 @@ export function spreadKeys(context: RemedyContext, database: ResolvedNode): Reme
   const tradeOff = "Changing the shard key is a data migration.";
   return {
     ...context.setting(database, { type: "shards", title, tradeOff }, { hotShardShare: null }),
+    subject: "shard key",
     remaining: 1 / skew,
   };
 }

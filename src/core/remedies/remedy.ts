@@ -48,6 +48,8 @@ export interface Remedy extends RemedyText {
   readonly size?: number;
   /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
   readonly consumer?: { readonly id: string; readonly name: string; readonly split: Remedy };
+  /** What it changes, if that isn't the size that other remedies of its type set. */
+  readonly subject?: string;
   /** Set if the remedy adds a cache or a CDN. */
   readonly hitRatio?: number;
   apply(design: Design): Design;
@@ -90,7 +92,7 @@ export const isPermanent = ({ type }: RemedyText): boolean =>
 /** Remedies with the same key size the same thing, so together they're one change. */
 export function changeKey({ remedy, need }: { readonly remedy: Remedy; readonly need: Need | null }): string {
   const isPerResource = ["units", "quota", "limit"].includes(remedy.type);
-  return isPerResource ? `${need?.resource} ${need?.id}` : `${remedy.type} ${remedy.node}`;
+  return isPerResource ? `${need?.resource} ${need?.id}` : `${remedy.subject ?? remedy.type} ${remedy.node}`;
 }
 
 /** Describes remedies with one `changeKey` by the size that results: the largest of a shared resource, or else the last. */
