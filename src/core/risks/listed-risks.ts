@@ -42,6 +42,7 @@ const capacityRules: Readonly<Record<string, number>> = {
   "node.rejects": 0,
   "queue.consumer-lag": -1,
   "storage.throttling": 0,
+  "structure.hot-shard": 0,
   "structure.idle-partition-consumers": 0,
   "structure.key-skew": -1,
   "structure.push-overload": 0,

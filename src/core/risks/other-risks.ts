@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { leadSentence, overloadedComponents } from "#src/core/metrics/text/lead-sentence.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
@@ -13,9 +13,10 @@ export function otherRisks(design: Design, report: HeadlineReport, findings: rea
   const { tone, node } = leadSentence(design, report);
   const { overloaded, collapse, failing } = report.verdict;
   const [slo] = missedSlos(report.verdict);
+  const shortages = new Set<unknown>([node, ...overloadedComponents(report)].map((id) => `capacity ${id}`));
   function isNamed(risk: Risk): boolean {
     if (risk.rule === unboundedLoopRuleId) return true;
-    if (problemOf(risk) === `capacity ${node}`) return true;
+    if (shortages.has(problemOf(risk))) return true;
     if (overloaded) return isOverload(risk);
     if (collapse) return risk.rule === "structure.retry-storm" && risk.nodes.includes(collapse.node);
     if (failing?.timeout)

@@ -57,7 +57,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.duplicate-charge": (read) =>
     `About ${formatNumber(read("duplicatesPerDay"), { digits: 2 })} duplicate charges per day`,
   "structure.hot-shard": (read) =>
-    `It runs at ${formatPercent(read("hottestUtilization"), { digits: 2 })}, ${formatMultiple(read("hottestOverMean"))} the mean of all shards`,
+    `It runs at ${formatUtilization(read("hottestUtilization"))}, ${formatMultiple(read("hottestOverMean"))} the mean of all shards`,
   "structure.local-files": () => "Reads that reach another instance fail",
   "structure.low-hit-ratio": () => "Most reads still go to the origin",
   "structure.monitoring-shares-failure": () => "One outage takes down both",

@@ -1,13 +1,16 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { withArrivalRates } from "#src/api/with-arrival-rates.ts";
+import { leadFixes } from "#src/core/advice/lead-fixes.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { otherRisks } from "#src/core/risks/other-risks.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../../support/sketches.ts";
+import { solve as solveState } from "../../support/solved-state.ts";
 import { stressedSketch } from "./stressed-sketch.ts";
 import { subjectOf, variantOf } from "./subject.ts";
 
@@ -66,6 +69,21 @@ test("an overload that fails only part of a journey stands for its SLO", () => {
   const { risks, verdict } = solve(sketchFrom(text)).report;
   expect(verdict.slos).toMatchObject([{ met: false, errorRate: expect.closeTo(0.5) }]);
   expect(risks.filter(({ rule }) => rule === "target.latency-missed")).toEqual([]);
+});
+
+const hotShard = "users writes 40000/s -> api -> mysql (4 shards, hot shard share: 50%, 1500/s each)";
+
+test("a fix that adds shards and changes their key names both", () => {
+  const titles = leadFixes(solveState(sketchFrom(hotShard))).map(({ title }) => title);
+  expect(titles).toContainEqual(expect.stringMatching(/another shard key.* into \d+ shards/));
+});
+
+test("the hot shard of an overloaded database isn't among the risks that remain", () => {
+  const design = sketchFrom(hotShard);
+  const { report } = solve(design);
+  const rulesOf = (risks: typeof report.risks) => risks.map(({ rule }) => rule);
+  expect(rulesOf(report.risks)).toContain("structure.hot-shard");
+  expect(rulesOf(otherRisks(design, report, report.risks))).not.toContain("structure.hot-shard");
 });
 
 test("explains an overload only if it's within the quota", () => {
