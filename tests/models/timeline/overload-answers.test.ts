@@ -4,6 +4,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { describeDifferences, expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
 import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { solve } from "../../support/solved-state.ts";
@@ -49,7 +50,17 @@ test("a spike that multiplies the usual failures reports an unchanged error rate
   expect(result).toMatch(/^The error rate stays at 10%/);
   expect(reason).toMatch(/^because search is already overloaded\. In total, about 140,000 requests fail/);
   expect(outcome).toBe("bad");
-  expect(rows.find(({ label }) => label.startsWith("Recovery"))?.whatIf.text).toBe("Still overloaded");
+  expect(rows.slice(1, 4).map(({ now, whatIf }) => [now.text, whatIf.text])).toEqual([
+    ["10%", "10%"],
+    ["Growing", "Growing"],
+    [NO_VALUE, "Still overloaded"],
+  ]);
+});
+
+test("the p99 row doesn't improve during a spike if the slowest requests already fail", () => {
+  const design = withSearch(10);
+  const { rows } = answerOf({ ...design, journeys: design.journeys?.slice(0, 1) ?? [] }, spike(2, 3600));
+  expect(rows[0]).toMatchObject({ now: { text: "20% fail" }, whatIf: { text: "20% fail" } });
 });
 
 const throttled = pipeline(serves(1000), {}, { rateLimitPerSecond: 14, latencyMs: 1 }, "external-api");

@@ -1,8 +1,7 @@
 import { journeyName } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { replaceLatency } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { formatShare, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
@@ -44,9 +43,10 @@ const tailShare = 0.01;
 
 const failsTail = (journey: TimedJourney): boolean => journey.failedRequests > 1 && failedShareOf(journey) > tailShare;
 
-function usualLatencyOf(journey: JourneyReport, report: AnalysisReport): string {
-  const { p99 } = journey.latencyMs;
-  return p99 === null ? "Overloaded" : (replaceLatency(journey, "p99", report) ?? formatLatency(p99, journey.targets));
+/** Whether a backlog grows even without the question. The timeline drops the requests in it that have timed out. */
+function isGrowing({ growing, normal }: TimedResult): boolean {
+  if (growing.length > 0) return true;
+  return normal.loads().some(isOverloaded) && normal.report().nodes.some((node) => node.backlogGrowthPerSecond > 0);
 }
 
 /** Returns the journey whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
@@ -82,20 +82,28 @@ export function timedRows(
   const rowIfAny = (label: string, key: "slowRequests" | "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
     result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => countCell(impact[key]))] : [];
   const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
+  const usualFailures = before ? replaceLatency(before, "p99", state.report) : null;
   const latency = before && {
-    ...row("p99 latency", usualLatencyOf(before, state.report), ({ journeys }) => {
-      const after = itemById(journeys, before.id);
-      const { p99Ms = null, isDown } = after ?? {};
-      if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
-      const text = formatLatency(p99Ms, before.targets);
-      if (after && failedShareOf(after) > tailShare) return [`${text} (excludes errors)`, failsTail(after)];
-      const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
-      const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
-      return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
-    }),
+    ...row(
+      "p99 latency",
+      before.latencyMs.p99 === null
+        ? "Overloaded"
+        : (usualFailures ?? formatLatency(before.latencyMs.p99, before.targets)),
+      ({ journeys }) => {
+        const after = itemById(journeys, before.id);
+        const { p99Ms = null, isDown } = after ?? {};
+        if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
+        const text = formatLatency(p99Ms, before.targets);
+        const failsAsUsual = after && usualFailures !== null && failedShareOf(after) > tailShare;
+        if (failsAsUsual) return [formatWorstShare(after.after), failsTail(after)];
+        if (after && failsTail(after)) return [`${text} (excludes errors)`, true];
+        const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
+        const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
+        return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
+      },
+    ),
     subject: journeyName(state.design, before.id),
   };
-  const { growing } = result;
   const shareRow = (label: string, key: "failed" | "slow"): AnswerRow => {
     const now = sharesOf(result.impact.before)[key];
     // Less than one request in the whole period is none.
@@ -118,8 +126,8 @@ export function timedRows(
   return [
     ...(latency === undefined ? [] : [latency]),
     ...outcomeRows,
-    row("Peak backlog", growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
-      peakBacklog === 0 && of.growing.length > 0 ? ["Growing", false] : countCell(peakBacklog),
+    row("Peak backlog", isGrowing(result) ? "Growing" : "0", ({ peakBacklog }, of) =>
+      peakBacklog === 0 && isGrowing(of) ? ["Growing", false] : countCell(peakBacklog),
     ),
     ...rowIfAny("Lost messages", "lostMessages"),
     ...rowIfAny("Dead-lettered messages", "deadLetters"),
