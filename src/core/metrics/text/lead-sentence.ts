@@ -187,11 +187,11 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   };
 }
 
-/** Includes a tie. */
+/** Includes a tie, which is any difference that two displayed digits can't show. */
 function saturatesFirst(report: HeadlineReport, id: string): boolean {
   const { breakingLoads } = limitsOf(report);
   const lowest = breakingLoads[0]?.load ?? 0;
-  return breakingLoads.some(({ node, load }) => ownerId(node) === id && saturates(lowest / load));
+  return breakingLoads.some(({ node, load }) => ownerId(node) === id && load <= 1.01 * lowest);
 }
 
 /** Returns the IDs of the overloaded components, worst first. A database stands for its replicas. */
@@ -233,10 +233,12 @@ export function describeNodeLoad(row: NodeHeadline, minDigits?: HeadlineReport["
   const demand = formatRateOf(demandPerSecond);
   if (formatRateOf(capacity) === demand) return `It gets ${demand}, which takes all of its capacity.`;
   const verb = saturates(demandUtilization) ? "handles" : "can handle";
-  const limit = withoutUnitOf(demand, formatMaxRateOf(capacity, { digits }));
+  const format = (limit: number): string => withoutUnitOf(demand, formatMaxRateOf(limit, { digits }));
+  const load = `It gets ${demand} and ${verb} about ${format(capacity)}`;
+  const imbalance = row.imbalance?.busiestOverMean ?? 1;
+  if (!saturates(demandUtilization) || imbalance <= minImbalance) return `${load}.`;
   // Past that point, the other instances still complete more requests.
-  const isUneven = saturates(demandUtilization) && (row.imbalance?.busiestOverMean ?? 1) > minImbalance;
-  return `It gets ${demand} and ${verb} about ${limit}${isUneven ? " before its busiest instance saturates" : ""}.`;
+  return `${load} before its busiest instance saturates, or ${format(capacity * imbalance)} with all of them busy.`;
 }
 
 /** Drops the unit of the second rate in a sentence, if it repeats that of the first. */
