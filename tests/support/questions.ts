@@ -49,8 +49,11 @@ export function expectAnswersHold(opened: Design, withCapacity = false): readonl
       expect(report.verdict.passed, text).toBe(result.passed);
       expectClose(maxThroughputOf(report), result.maxThroughputPerSecond);
       expectClose(report.cost.monthlyTotal, result.monthlyCost);
-      for (const { edge, callsPerSecond } of result.traffic)
-        expectClose(report.edges.find((each) => each.id === edge)?.demandPerSecond, callsPerSecond);
+      for (const { edge, demandPerSecond, callsPerSecond } of result.traffic) {
+        const actual = report.edges.find((each) => each.id === edge);
+        expectClose(actual?.demandPerSecond, demandPerSecond);
+        expectClose(actual?.callsPerSecond, callsPerSecond);
+      }
       expect(
         questionsOf(edited, type === "capacity").map((each) => each.id),
         text,
