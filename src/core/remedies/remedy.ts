@@ -48,7 +48,7 @@ export interface Remedy extends RemedyText {
   readonly size?: number;
   /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
   readonly consumer?: { readonly id: string; readonly name: string; readonly split: Remedy };
-  /** What it changes, if that isn't the size that other remedies of its type set. */
+  /** Names the setting that it changes, if that isn't the size that other remedies of its type set. */
   readonly subject?: string;
   /** Set if the remedy adds a cache or a CDN. */
   readonly hitRatio?: number;

@@ -130,6 +130,6 @@ test("more nodes of a managed warehouse are no migration, and storage growth use
   expect(notes.find(({ title }) => title === "Storage")?.text).toMatch(/1\.7\sGB\/day \(100\sB per/);
 });
 
-test("a database server with a low stated capacity isn't taken for a single-threaded one", () => {
+test("a database server with a low configured capacity isn't taken for a single-threaded one", () => {
   expect(changesOf("users writes 1k/s -> postgres 1500/s each", 4)).toMatch(/Move PostgreSQL to \d+ vCPUs/);
 });

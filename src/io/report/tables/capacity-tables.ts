@@ -21,7 +21,7 @@ const maxContributors = 3;
 const formatBusy = (value: number | null): string => (value === null ? "unbounded" : formatUtilization(value));
 const formatMetCount = ({ slos }: Verdict): string => `${slos.filter(({ met }) => met).length} of ${slos.length}`;
 
-/** Says why an SLO has no latency, in the words of the verdict: "20% fail" or "unbounded". */
+/** Says why an SLO has no latency, as the verdict does: "20% fail" or "unbounded". */
 function formatMissingLatency({ slos }: Verdict, { journey, percentile }: PlannedTarget): string {
   const slo = slos.find(
     (each) => each.type === "latency" && each.journey === journey && each.percentile === percentile,
