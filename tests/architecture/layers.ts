@@ -24,7 +24,9 @@ export const coreModules: readonly (readonly string[])[] = [
   ["results"],
   ["component-api"],
   ["compile"],
-  ["inference", "metrics"],
+  ["inference"],
+  ["paths"],
+  ["metrics"],
   ["what-if"],
   ["remedies"],
   ["assumptions", "calibration", "risks", "transient"],
@@ -84,7 +86,7 @@ export const layers: readonly Layer[] = [
   {
     name: "derived",
     files:
-      /^src\/core\/(?:metrics|remedies|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
+      /^src\/core\/(?:paths|metrics|remedies|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

@@ -5,7 +5,6 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
 import { applyConnectionEdit, planConnectionToggle } from "#src/core/editing/journeys/toggle-connection.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
@@ -16,6 +15,7 @@ import {
   journeySteps,
   journeyToFeature,
 } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { handledByOf, movedJourneys } from "#src/core/paths/handled-by.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import type { Result } from "#src/core/util/result.ts";

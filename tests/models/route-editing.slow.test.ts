@@ -20,9 +20,9 @@ import {
 } from "#src/core/editing/journeys/call-commands.ts";
 import { setEdgeParallel, sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
 import { describeGuessedRoutes, withHandledBy } from "#src/core/editing/journeys/guessed-routes.ts";
-import { formatHandlers, handledByOf } from "#src/core/editing/journeys/handled-by.ts";
 import { joiningJourney, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { formatHandlers, handledByOf } from "#src/core/paths/handled-by.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { callRates } from "../support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";

@@ -1,3 +1,4 @@
+import { reportAt } from "#src/core/compile/analyze.ts";
 import {
   applyRefinement,
   computeRefinement,
@@ -5,6 +6,7 @@ import {
 } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { type ModelGap, markEstimates } from "#src/core/compile/refinement/model-gap.ts";
+import { rowAnalysisOf, withServices } from "#src/core/paths/service-reports.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -21,7 +23,18 @@ type Solved = Pick<SolvedState, "analysis" | "catalog" | "report">;
 export function refinedReport(solved: Solved, { gaps, refinement } = refineMetrics(solved)): SolverReport {
   const { analysis, catalog, report } = solved;
   const refined = refinement && withCheckedRisks(analysis, catalog, applyRefinement(analysis, report, refinement));
-  return withSolverFields(markEstimates(analysis, refined ?? report, gaps));
+  const shown = markEstimates(analysis, refined ?? report, gaps);
+  const rows = rowsReport(solved, gaps.length > 0);
+  return withSolverFields(rows === null ? shown : withServices(shown, rows));
+}
+
+/** Returns the metrics of the journey table's rows, or null if each journey is one row. */
+function rowsReport({ analysis: whole, catalog, report: totals }: Solved, hasGaps: boolean): AnalysisReport | null {
+  const analysis = rowAnalysisOf(whole, catalog);
+  if (analysis === null) return null;
+  const withFlows = totals.journeys.some(({ flow }) => flow !== undefined);
+  const report = reportAt(analysis, totals.load, { mayBePending: true, pathsOf: [], isTrial: true, withFlows });
+  return hasGaps ? refineMetrics({ analysis, catalog, report }).metrics() : report;
 }
 
 export interface RefinedMetrics {

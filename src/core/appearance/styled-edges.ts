@@ -8,7 +8,7 @@ import type { EdgeEnds, StrokeStyle } from "#src/core/design/geometry/edge-ports
 import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
-import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
+import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";

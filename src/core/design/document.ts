@@ -112,6 +112,13 @@ export interface Journey {
   /** Words or component type IDs that suggest where the requests go. Inference routes the journey by them. */
   readonly keywords?: readonly string[];
   readonly route?: Route;
+  /** The part of the peak rate that the user set for a service, by node ID. The other services share the rest. */
+  readonly serviceRates?: Readonly<Record<string, number>>;
+  /**
+   * Derived from `serviceRates` after each edit: a multiplier for this journey's share of each connection, by edge ID.
+   * The compiler reads only these, so the rates scale with the load.
+   */
+  readonly routingScales?: Readonly<Record<string, number>>;
   /** If true, the diagram numbers the journey's steps on their connections. */
   readonly numbered?: boolean;
   /** Each caller's checksum of calls, or a schedule's rate, as last imported. A value that differs is the user's. */
@@ -188,6 +195,8 @@ export interface DesignEdge extends Provenance, LineStyle {
   readonly guessed?: Guesses;
   readonly traits?: Traits;
   readonly ranges?: Ranges;
+  /** Derived after each edit: the multiplier for the edge's calls or weight that gives it the rate that the user set. */
+  readonly rateScale?: number;
   /** If true, the edge only illustrates a flow, such as a push or a reply. It carries no load and causes no failures. */
   readonly drawnOnly?: boolean;
   /** Segments that the user fixed in place, from source to target. The rest of the route is computed. */

@@ -1,7 +1,8 @@
-import type { Design, DesignEdge, Endpoint, Entity, Table } from "./document.ts";
+import type { Design, DesignEdge, Endpoint, Entity, Journey, Table } from "./document.ts";
 import { parseZoneId } from "./ids.ts";
 import { limits } from "./limits.ts";
 import { isDerivedId, ownerId } from "./replica-set-id.ts";
+import { parseRowId } from "./row-id.ts";
 
 export function recordName({ id, name }: { readonly id: string; readonly name?: string | undefined }): string {
   return name ?? id;
@@ -27,9 +28,29 @@ export function formatReplicaSetName(databaseName: string): string {
   return `${databaseName} replicas`;
 }
 
-/** Returns a journey's name, or its ID if it has no name. */
-export function journeyName({ journeys }: Pick<Design, "journeys">, id: string): string {
-  return journeys.get(id)?.name ?? id;
+/** Returns a journey's name, or its ID if it has no name. A row is named after its service: "Cart: writes". */
+export function journeyName(design: Pick<Design, "journeys" | "nodes">, id: string): string {
+  const { journeyId, serviceId } = parseRowId(id);
+  const journey = design.journeys.get(journeyId);
+  if (journey === undefined || serviceId === null) return design.journeys.get(id)?.name ?? id;
+  return design.journeys.get(id)?.name ?? serviceRowName(design, journey, serviceId);
+}
+
+/** Names the reads or writes that a client sends to a service. By default, it adds the client if there are several. */
+export function serviceRowName(
+  design: Pick<Design, "journeys" | "nodes">,
+  { source, operation = "read" }: Pick<Journey, "source" | "operation">,
+  serviceId: string,
+  withClient = [...design.journeys.values()].some((other) => other.source !== source && isClientTraffic(design, other)),
+): string {
+  const name = `${nodeName(design, serviceId)}: ${operation}s`;
+  return withClient ? `${name} from ${nodeName(design, source)}` : name;
+}
+
+/** Whether a journey is all of a client's reads or writes, because the user hasn't given it a name of its own. */
+export function isClientTraffic(design: Pick<Design, "nodes">, { name, source, operation = "read" }: Journey): boolean {
+  if (name === undefined || ["Reads", "Writes", "Requests"].includes(name)) return true;
+  return name === defaultJourneyName({ nodes: design.nodes, journeys: new Map() }, source, operation);
 }
 
 export function entityName({ id, name = id }: Entity): string {

@@ -1,4 +1,4 @@
-import { idsOf, indexById } from "#src/core/util/collections.ts";
+import { filterKeys, idsOf, indexById, nonEmpty } from "#src/core/util/collections.ts";
 import { detachArrowEnds } from "./annotations.ts";
 import { mapRecords, withField } from "./commands/command-result.ts";
 import type { Annotation, Design, Table } from "./document.ts";
@@ -17,12 +17,30 @@ export const optionalLinks = {
   ],
 } as const;
 
+/** The fields of a journey whose keys are the IDs of other records. */
+export const journeyKeyedFields = [
+  { key: "serviceRates", target: "nodes", noun: "node" },
+  { key: "routingScales", target: "edges", noun: "edge" },
+] as const;
+
 /** Clears the references from routes, entities, endpoints, and views to deleted records. Unchanged values keep their identity. */
 export function clearBrokenLinks(edited: Design): Design {
-  const design = withoutOrphanTables(withoutBrokenCalls(pruneViewTables(pruneViews(edited))));
+  const design = withoutOrphanTables(withoutBrokenCalls(pruneViewTables(pruneViews(withoutBrokenRates(edited)))));
   const entities = clearInTable(design, design.entities, optionalLinks.entities);
   const endpoints = clearInTable(design, design.endpoints, optionalLinks.endpoints);
   return entities === design.entities && endpoints === design.endpoints ? design : { ...design, entities, endpoints };
+}
+
+function withoutBrokenRates(design: Design): Design {
+  const journeys = mapRecords(design.journeys, (journey) =>
+    journeyKeyedFields.reduce((remaining, { key, target }) => {
+      const amounts = remaining[key] ?? {};
+      const exists = (id: string): boolean => design[target].has(id);
+      if (Object.keys(amounts).every(exists)) return remaining;
+      return withField(remaining, key, nonEmpty(filterKeys(amounts, exists)));
+    }, journey),
+  );
+  return journeys === design.journeys ? design : { ...design, journeys };
 }
 
 /** Removes the tables of deleted entities and journeys from every view. */

@@ -134,7 +134,8 @@ export const freeSettings = v.pipe(
 
 /** A schema for a map from IDs to nonnegative numbers. It rebuilds the object to prevent prototype pollution. */
 export const numbersById = objectOf((value, key) => {
-  if (!isValidId(key)) return fail(`a key with ${idRule}`);
+  // The analysis also lists rows, whose IDs join two IDs with a slash. A file with such a key fails the reference check.
+  if (!key.split("/").every(isValidId)) return fail(`a key with ${idRule}`);
   return typeof value === "number" && isWithin(value, { least: 0 })
     ? succeed(value + 0)
     : fail("a number of at least 0");

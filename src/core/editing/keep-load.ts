@@ -25,11 +25,14 @@ function atLoad(design: Design, journey: Journey, load: number): Journey {
     return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
   // The rates show up in the text. Five digits are readable, and still add up to the total that the user entered.
   const scale = (rate: number): number => (rate * load < 1e4 ? roundToDigits(rate * load, 5) : Math.round(rate * load));
-  const { quota } = journey;
+  const { quota, serviceRates } = journey;
   const range = journey.ranges?.ratePerSecond;
   return {
     ...journey,
     ratePerSecond: scale(journeyRatePerSecond(design, journey)),
+    ...(serviceRates && {
+      serviceRates: Object.fromEntries(Object.entries(serviceRates).map(([id, rate]) => [id, scale(rate)])),
+    }),
     // More load means more users, so the same percentage exceeds a per-user quota.
     ...(quota && { quota: { ...quota, users: clamp(Math.round(quota.users * load), 1, limits.quotaCount) } }),
     ...(range && { ranges: { ratePerSecond: [scale(range[0]), scale(range[1])] } }),

@@ -4,10 +4,10 @@ import { operationsAt } from "#src/core/compile/resolve/read-write-operations.ts
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, isSubset, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { routingDesignOf } from "./routing-design.ts";
 
 /** The connection settings that a route replaces. */
 export const routedSettings: readonly string[] = ["calls", "condition", "of", "operation", "order"];

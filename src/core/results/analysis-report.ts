@@ -149,6 +149,13 @@ export interface JourneyReport extends JourneyOutageReport {
     readonly networkMs: number;
   }[];
   readonly exactness: Accuracy;
+  /** Set if a client's reads or writes branch to different services: one row for each. They add up to the journey. */
+  readonly services?: readonly ServiceReport[];
+}
+
+/** The requests of a journey that one service and its copies handle. Its `id` is a row ID. */
+export interface ServiceReport extends JourneyReport {
+  readonly node: string;
 }
 
 export interface NodeReport extends NodeDemand {

@@ -11,8 +11,9 @@ export interface HeadlineReport
 
 type JourneyDetail = "paths" | "arePathsPending" | "flow" | "breakdown" | "monthlyCost" | "costPerMillionRequests";
 
-export interface JourneyHeadline extends Omit<JourneyReport, JourneyDetail | "latencyMs"> {
+export interface JourneyHeadline extends Omit<JourneyReport, JourneyDetail | "latencyMs" | "services"> {
   readonly latencyMs: Pick<Percentiles, "mean" | "p99">;
+  readonly services?: readonly (JourneyHeadline & { readonly node: string })[];
 }
 
 type Redundancy = "units" | "unitsNeeded" | "partitions" | "failsOver" | "availabilityFrom" | "importance";

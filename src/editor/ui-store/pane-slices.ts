@@ -30,6 +30,9 @@ export function showRisk(session: Session, risk: FindingRef): void {
 /** The ID of the journey that the canvas highlights and the analysis tabs show. Null if none is selected. */
 export const selectedJourneySlice = defineNullableSlice<string>();
 
+/** The ID of the selected journey's row, if only one of its services is selected. Read it with `selectedRowOf`. */
+export const selectedServiceRowSlice = defineNullableSlice<string>();
+
 /** The collapsible sections of the analysis pane that are expanded. */
 export const expandedSectionsSlice = defineSlice<Partial<Record<AnalysisSection, boolean>>>(() => ({}));
 

@@ -174,6 +174,10 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.path":
     "Lets calls through one router reach different targets. A call starts on this path, or on path 1. A router or proxy makes the call only for requests on this path.",
   "journeys.route.calls.parallel": "Adjacent calls with the same number run in parallel.",
+  "journeys.serviceRates":
+    "Maps the ID of a service behind the client's routers to the peak rate that this journey sends it. The other services share the rest.",
+  "journeys.routingScales":
+    "Computed from `serviceRates`. Maps a connection's ID to a multiplier for this journey's share of it.",
   "journeys.keywords":
     "Words or component type IDs that suggest where the requests go. Inference routes the journey by them.",
   "journeys.numbered": "If true, the diagram numbers the journey's steps on their connections. Default: false.",
@@ -243,6 +247,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "edges.guessed": guessed,
   ...describeTraits("edges"),
   "edges.ranges": "Bounds of uncertain inputs. Maps a connection setting name to [low, high] in the setting's unit.",
+  "edges.rateScale": "Computed from the connection's rate: a multiplier for its calls or its weight.",
   "edges.drawnOnly":
     "If true, the connection is display-only and carries no load, which suits a reply or a push. Default: false.",
   "edges.route":

@@ -5,7 +5,7 @@ import type { Operation } from "#src/core/compile/resolve/read-write-operations.
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
+import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { getOrCreate, groupBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

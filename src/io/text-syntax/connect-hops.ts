@@ -6,9 +6,9 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { passThroughPath, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { passThroughPath, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";

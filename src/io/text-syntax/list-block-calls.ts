@@ -2,10 +2,10 @@ import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { leadToCopies, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
-import { addPassage, passageOf, picksPaths } from "#src/core/editing/journeys/route-paths.ts";
-import { callsToward } from "#src/core/editing/journeys/route-through.ts";
+import { addPassage, passageOf } from "#src/core/editing/journeys/route-paths.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { leadToCopies, picksPaths, routableEdges } from "#src/core/paths/pass-through-path.ts";
+import { callsToward } from "#src/core/paths/route-through.ts";
 import {
   appendTo,
   ascending,

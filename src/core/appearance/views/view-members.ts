@@ -7,7 +7,7 @@ import { ancestorsOf } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
+import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import { appendTo, excluding, findById, idsOf, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { valueOrNull } from "#src/core/util/result.ts";

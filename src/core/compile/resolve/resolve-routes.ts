@@ -4,6 +4,7 @@ import { listedCalls } from "#src/core/design/route.ts";
 import { mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { always, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { applicableEdges, meanCalls } from "./call-plan.ts";
+import { scaledCallers, withCallScales } from "./call-scales.ts";
 import { isListable, resolveListedCalls } from "./listed-calls.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
 import { type CallCondition, outgoingEdges, type ResolvedDesign, type ResolvedEdge } from "./resolved-design.ts";
@@ -17,10 +18,11 @@ interface JourneyVisit {
   readonly calls: readonly ResolvedEdge[];
 }
 
-/** Returns the outgoing edges with `journeyCalls` set at each caller that a route lists. */
+/** Returns the outgoing edges with `journeyCalls` set at each caller that a route lists, or that has a scaled call. */
 export function resolveRoutes(graph: Graph): ResolvedDesign["outgoing"] {
   const journeys = [...graph.design.journeys.values()];
-  const callers = new Set(journeys.flatMap(({ route = [] }) => route.map(({ caller }) => caller)));
+  const listed = journeys.flatMap(({ route = [] }) => route.map(({ caller }) => caller));
+  const callers = new Set([...listed, ...scaledCallers(graph.design)]);
   if (callers.size === 0) return graph.outgoing;
   const traces = journeys.map((journey) => ({ id: journey.id, visits: traceVisits(graph, journey) }));
   return graph.outgoing.map((edges, node) => {
@@ -49,7 +51,7 @@ export function traceVisits(graph: Graph, journey: Journey): ReadonlyMap<number,
     const edges = outgoingEdges(graph, node);
     const listed = listedCalls(journey, node.node.id);
     const own = edgesForJourney(edges, journey.id);
-    const calls = listed === null ? own : resolveListedCalls(graph, own, listed, operations);
+    const calls = withCallScales(listed === null ? own : resolveListedCalls(graph, own, listed, operations), journey);
     visits.set(node.index, { operations, calls });
     for (const each of operations)
       for (const call of applicableEdges(calls, { journeyId: journey.id, operation: each }))

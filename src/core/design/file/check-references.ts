@@ -5,7 +5,7 @@ import { settingsByJourney } from "../edge-settings.ts";
 import { parseZoneId } from "../ids.ts";
 import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { type LinkedTable, optionalLinks } from "../optional-links.ts";
+import { journeyKeyedFields, type LinkedTable, optionalLinks } from "../optional-links.ts";
 import { routeSchema } from "../route.ts";
 import { checkAnnotation } from "./check-annotations.ts";
 import { checkId, type IdLookup } from "./check-id.ts";
@@ -78,6 +78,11 @@ export function checkReferences(
   for (const { path, fields } of journeys) {
     const route = safeParse(routeSchema, fields["route"] ?? []);
     if (route.success) checkRoute(route.output, [...path, "route"], { nodes: nodeIds, edges: edgeFields }, errors);
+    for (const { key, target, noun } of journeyKeyedFields) {
+      const amounts = fields[key];
+      for (const id of isPlainRecord(amounts) ? Object.keys(amounts) : [])
+        checkId(id, [...path, key, id], target === "nodes" ? nodeIds : edgeFields, noun, errors);
+    }
   }
   const tables = { nodes: nodeIds, journeys: journeyIds, entities: idsOf(entities) };
   for (const record of entities) checkLinks("entities", record, tables, errors);

@@ -10,14 +10,14 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { isCacheCondition, kindOfNode } from "#src/core/design/queries.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { handledByOf } from "#src/core/paths/handled-by.ts";
+import { forwardsRequests, passThroughPath, picksPaths } from "#src/core/paths/pass-through-path.ts";
+import { callsToward, routeThrough } from "#src/core/paths/route-through.ts";
 import { excluding, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
-import { handledByOf } from "./handled-by.ts";
 import { keepConditions } from "./keep-conditions.ts";
-import { forwardsRequests, passThroughPath } from "./pass-through-path.ts";
-import { addPassage, hopsOf, passageOf, picksPaths } from "./route-paths.ts";
-import { callsToward, routeThrough } from "./route-through.ts";
+import { addPassage, hopsOf, passageOf } from "./route-paths.ts";
 
 interface Caller {
   readonly journeyId: string;

@@ -5,9 +5,9 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeysByNode } from "#src/core/inference/check-traffic.ts";
+import { forwardsRequests, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { forwardsRequests, routableEdges } from "./pass-through-path.ts";
 
 /**
  * A new journey doesn't reroute the others. Wherever the updated guesses of a client or router would, the earlier

@@ -7,15 +7,21 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
+import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { nonEmpty } from "#src/core/util/collections.ts";
+import { fitRates } from "../rates/fit-rates.ts";
 import { clearReplacedRates } from "./clear-unread.ts";
 import { confirmRedrawnFlow } from "./confirm-flow.ts";
 import { withEarlierRoutes } from "./earlier-routes.ts";
-import { routableEdges } from "./pass-through-path.ts";
 import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
 
-/** Updates the guesses after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
+/** Updates everything that a design derives from the user's values after an edit. */
 export function finishEdit(before: Design, drawn: Design): Design {
+  return fitRates(updateTraffic(before, drawn));
+}
+
+/** Updates the guesses. If connections changed, also repairs the conditions and calls that relied on them. */
+function updateTraffic(before: Design, drawn: Design): Design {
   const renamed = removeOutdatedTitles(before, renameDefaultJourneys(before, drawn));
   // Text decides for itself which of its rates are unread.
   const rated = before.text === drawn.text ? clearReplacedRates(before, renamed) : renamed;

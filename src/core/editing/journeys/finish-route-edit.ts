@@ -7,9 +7,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { handledByOf } from "#src/core/paths/handled-by.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { handledByOf } from "./handled-by.ts";
 import { withoutUnusedPaths } from "./route-paths.ts";
 
 export function rejectRouteEdit(design: Design, journeyId: string, message: string): CommandResult {

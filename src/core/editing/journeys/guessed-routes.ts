@@ -1,9 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { MetricTiles } from "#src/core/metrics/metric-tile.ts";
+import { formatHandlers, handledByOf } from "#src/core/paths/handled-by.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatHandlers, handledByOf } from "./handled-by.ts";
 
 function isRouteGuessed(design: Design, journeyId: string): boolean {
   return handledByOf(design, journeyId)?.isGuess === true;

@@ -1,23 +1,18 @@
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import { followsPaths } from "#src/core/compile/resolve/call-paths.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { forwardsRequests, passThroughPath, picksPaths, routableEdges } from "#src/core/paths/pass-through-path.ts";
+import { callsToward, canForward } from "#src/core/paths/route-through.ts";
 import { getOrCreate, maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { forwardsRequests, passThroughPath, routableEdges } from "./pass-through-path.ts";
-import { callsToward, canForward } from "./route-through.ts";
 
 type Calls = readonly RouteCall[];
-
-export function picksPaths(design: Design, callerId: string): boolean {
-  return !routableEdges(design, callerId).some(({ source }) => followsPaths(source));
-}
 
 /** Returns the calls with which each router and proxy passes on `first`, by the router's ID. */
 export function passageOf(

@@ -11,14 +11,14 @@ import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/rou
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { type EdgeUse, edgeUsesOf, reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { leadToCopies, routableEdges } from "#src/core/paths/pass-through-path.ts";
+import { isAlternative, routeThrough } from "#src/core/paths/route-through.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { listCalls, withOperation } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
-import { leadToCopies, routableEdges } from "./pass-through-path.ts";
 import { withReconnectedPaths } from "./route-paths.ts";
-import { isAlternative, routeThrough } from "./route-through.ts";
 
 export interface JourneyEdge {
   readonly journeyId: string;

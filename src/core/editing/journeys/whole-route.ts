@@ -7,15 +7,21 @@ import { joinsPrevious, mapListedCalls, type Route, type RouteCall } from "#src/
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
+import {
+  forwardsRequests,
+  leadToCopies,
+  passThroughPath,
+  picksPaths,
+  routableEdges,
+} from "#src/core/paths/pass-through-path.ts";
+import { forwardingEdges, isAlternative, routeThrough } from "#src/core/paths/route-through.ts";
+import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { addCall, listCalls } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
-import { forwardsRequests, leadToCopies, passThroughPath, routableEdges } from "./pass-through-path.ts";
-import { picksPaths, withoutDeadEnds } from "./route-paths.ts";
-import { forwardingEdges, isAlternative, routeThrough } from "./route-through.ts";
+import { withoutDeadEnds } from "./route-paths.ts";
 import { applyConnectionEdit, findRoutable, type JourneyEdge, routableUsesOf } from "./toggle-connection.ts";
 
 /** Lists all of a journey's calls, including guesses. A component without connections stays unlisted. */

@@ -1,7 +1,15 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { forwards, retract, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { leadsTo } from "./keyword-matching.ts";
-import { carries, type Flow, isOrdinaryCall, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import {
+  carries,
+  type Flow,
+  hasServiceRates,
+  isOrdinaryCall,
+  limitToJourneys,
+  listedOn,
+  type Visit,
+} from "./node-traffic.ts";
 import { isGeneralTraffic } from "./read-write-split.ts";
 import { leadsToBackend, servicesNamedBy } from "./routing.ts";
 import { isSideEffect } from "./side-calls.ts";
@@ -43,7 +51,7 @@ export function guessAroundRoutes({ node, flows, calls }: Visit): void {
   if (taken.length === 0) return;
   const choose = (flow: Flow): readonly SketchEdge[] => {
     const usable = backends.filter((edge) => carries(edge, flow));
-    if (node.listed.has(flow.journey.id)) return usable;
+    if (node.listed.has(flow.journey.id) || hasServiceRates(flows, flow.journey.source)) return usable;
     const named = servicesNamedBy(flow.journey, usable);
     const isNeeded = (edge: SketchEdge): boolean =>
       named.includes(edge) || (isGeneralTraffic(flow.journey) && hasUnlistedCall(edge.target));

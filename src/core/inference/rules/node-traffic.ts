@@ -51,6 +51,11 @@ export function listedOn(edge: SketchEdge, { journey }: Flow): readonly RouteCal
   return listed.filter((call) => call.edge === edge.record.id);
 }
 
+/** Whether the user divides a client's traffic in the journey table, so that no other journey takes a service from it. */
+export function hasServiceRates(flows: readonly Flow[], client: string): boolean {
+  return flows.some(({ journey }) => journey.source === client && journey.serviceRates !== undefined);
+}
+
 export function isOrdinaryCall(edge: SketchEdge): boolean {
   return (
     !isReplication(edge) && edge.values.get("condition") !== "fallback" && edge.target.kind !== "dead-letter-queue"

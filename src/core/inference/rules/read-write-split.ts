@@ -19,7 +19,7 @@ export interface SingleRate {
   /** The write journey that an earlier inference split off from this rate, if any. */
   readonly writeJourney: Journey | null;
   readonly writeJourneyId: string;
-  /** True if one of the two journeys has a route. The mix is still a guess, but both journeys must stay. */
+  /** True if a journey of the client has a route or service rates. The mix is still a guess, but both must stay. */
   readonly isRouted: boolean;
 }
 
@@ -40,7 +40,9 @@ export function findSingleRates(design: Design): {
     hasPlainRate(writeJourney) &&
     writeJourney.name === writeJourneyName(journey) &&
     !named.has(writeJourney.id);
-  const routedSources = new Set(all.flatMap(({ source, route }) => (route === undefined ? [] : source)));
+  const routedSources = new Set(
+    all.flatMap(({ source, route, serviceRates }) => (route || serviceRates ? source : [])),
+  );
   const reserved = new Set<string>();
   const rates: SingleRate[] = [];
   for (const journey of marked(singleRateRule)) {

@@ -26,6 +26,7 @@ import {
   carries,
   type Flow,
   guessJourneys,
+  hasServiceRates,
   isOrdinaryCall,
   isUndecided,
   restrict,
@@ -128,7 +129,8 @@ export const genericTokens = tokenize(
 function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdge[]): void {
   const journeys = unique(flows.map(({ journey }) => journey));
   if (journeys.length < 2) return;
-  const matches = new Map(journeys.map((journey) => [journey, servicesNamedBy(journey, services)]));
+  const isSettled = ({ id, source }: Journey): boolean => node.listed.has(id) && hasServiceRates(flows, source);
+  const matches = new Map(journeys.map((each) => [each, isSettled(each) ? [] : servicesNamedBy(each, services)]));
   const named = services.filter(
     (edge) => isUndecided(edge) && journeys.some((journey) => matches.get(journey)?.includes(edge)),
   );

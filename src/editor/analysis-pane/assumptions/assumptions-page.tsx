@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { isMinor } from "#src/core/assumptions/guess.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
-import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
+import { handledByOf } from "#src/core/paths/handled-by.ts";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

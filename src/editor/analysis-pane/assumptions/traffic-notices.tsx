@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
+import { handledByOf } from "#src/core/paths/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";

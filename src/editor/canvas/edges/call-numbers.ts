@@ -6,7 +6,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
+import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";
 export const sequentialCallLabel = "Run call sequentially";

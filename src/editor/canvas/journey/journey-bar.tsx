@@ -1,9 +1,11 @@
 import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
@@ -14,6 +16,7 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
   useAction,
+  useDesign,
   useIsReadOnly,
   useIsRedacted,
   useSession,
@@ -106,16 +109,20 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
 
 function JourneyMenu({ selectedId }: { readonly selectedId: string }) {
   const session = useSessionCommands();
-  const journeys = useSession(({ design }) => design.journeys);
+  const design = useDesign();
   const entries: readonly MenuEntry[] = [
-    ...[...journeys.keys()].map((id) => ({
+    ...[...splitByService(design).journeys.keys()].map((id) => ({
       id: `journey ${id}`,
-      label: journeyName({ journeys }, id),
+      label: journeyName(design, id),
       checked: id === selectedId,
       onSelect: () => selectJourney(session, id),
     })),
     { kind: "separator", id: "separator" },
-    { id: "settings", label: "Journey settings", onSelect: () => showSettings(session, "journeys", selectedId) },
+    {
+      id: "settings",
+      label: "Journey settings",
+      onSelect: () => showSettings(session, "journeys", journeyIdOf(selectedId)),
+    },
   ];
   return <MenuEntries entries={entries} />;
 }

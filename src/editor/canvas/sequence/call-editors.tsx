@@ -8,7 +8,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { addCall, updateCall } from "#src/core/editing/journeys/call-commands.ts";
-import { edgesBehind, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
+import { edgesBehind, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

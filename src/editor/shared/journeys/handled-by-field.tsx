@@ -2,7 +2,7 @@ import { useRef } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
-import { formatHandlers, handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
+import { formatHandlers, handledByOf, movedJourneys } from "#src/core/paths/handled-by.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";

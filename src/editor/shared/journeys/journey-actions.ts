@@ -5,15 +5,18 @@ import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
-/** Selects a journey, or none. */
+/** Selects a journey, one of its rows, or nothing. */
 export function selectJourney(session: Session, id: string | null): void {
-  uiStore(session).set(selectedJourneySlice, id);
+  const journeyId = id === null ? null : journeyIdOf(id);
+  uiStore(session).set(selectedServiceRowSlice, id === journeyId ? null : id);
+  uiStore(session).set(selectedJourneySlice, journeyId);
 }
 
 /** Makes the connections that a command draws join the selected journey, or else the view's, in the same undo step. */

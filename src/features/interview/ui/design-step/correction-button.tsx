@@ -3,8 +3,8 @@ import type { CommandResult } from "#src/core/design/commands/command-result.ts"
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { updateCall } from "#src/core/editing/journeys/call-commands.ts";
-import { routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { joinRoute, leaveRoute, wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
+import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
+import { followsPaths } from "#src/core/compile/resolve/call-paths.ts";
 import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
@@ -14,6 +15,10 @@ import { sameJson } from "#src/core/util/same-json.ts";
 export function routableEdges(design: Design, callerId: string): readonly ResolvedEdge[] {
   const resolved = resolveWithoutRoutes(design, catalog)?.resolved;
   return resolved?.outgoing[nodeIndexOf(resolved, callerId)]?.filter(isListable) ?? [];
+}
+
+export function picksPaths(design: Design, callerId: string): boolean {
+  return !routableEdges(design, callerId).some(({ source }) => followsPaths(source));
 }
 
 const proxyKinds: ReadonlySet<string> = new Set(["cdn", "reverse-proxy", "forward-proxy", "client-side-cache"]);

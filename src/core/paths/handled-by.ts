@@ -3,11 +3,10 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { edgesBehind, forwardsRequests, leadToCopies, routableEdges } from "./pass-through-path.ts";
-import { picksPaths } from "./route-paths.ts";
+import { edgesBehind, forwardsRequests, leadToCopies, picksPaths, routableEdges } from "./pass-through-path.ts";
 import { canForward, forwardingEdges, isAlternative } from "./route-through.ts";
+import { routingDesignOf } from "./routing-design.ts";
 
 /** A service behind a client's routers and proxies. */
 export interface Handler {
@@ -28,7 +27,13 @@ interface HandledBy {
   readonly guessedCallerIds: readonly string[];
 }
 
-const handlers = new WeakMap<Design, Map<string, readonly Handler[]>>();
+interface Handlers {
+  readonly all: readonly Handler[];
+  /** False if there is only one service besides auth checks. */
+  readonly hasChoice: boolean;
+}
+
+const handlers = new WeakMap<Design, Map<string, Handlers>>();
 const cache = new WeakMap<Design, Map<string, HandledBy | null>>();
 
 /** Returns the service that handles a journey, or null if its source can reach only one. */
@@ -43,12 +48,8 @@ export function handledByOf(current: Design, journeyId: string): HandledBy | nul
 const routingKeys = ["calls", "condition", "weight"];
 
 function findHandledBy(design: Design, journey: Journey): HandledBy | null {
-  const choices = getOrCreate(
-    getOrCreate(handlers, design, () => new Map<string, readonly Handler[]>()),
-    journey.source,
-    () => handlersBehind(design, journey.source),
-  );
-  if (choices.length === 0) return null;
+  const { all: choices, hasChoice } = handlersOf(design, journey.source);
+  if (!hasChoice) return null;
   const handlersAt = (edges: readonly ResolvedEdge[]): readonly Handler[] => {
     const targetIds = new Set(edges.map(({ edge }) => edge.target));
     return choices.filter(({ copyIds }) => copyIds.some((id) => targetIds.has(id)));
@@ -80,12 +81,19 @@ function findHandledBy(design: Design, journey: Journey): HandledBy | null {
   return { choices, current, isGuess: guessedCallerIds.length > 0, isPerCall, guessedCallerIds };
 }
 
-/** Returns the services that a client can reach, or none if there is nothing to choose. */
-function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
+/** Returns the services that a client can reach. */
+export function handlersOf(current: Design, sourceId: string): Handlers {
+  const design = routingDesignOf(current);
+  const bySource = getOrCreate(handlers, design, () => new Map<string, Handlers>());
+  return getOrCreate(bySource, sourceId, () => handlersBehind(design, sourceId));
+}
+
+function handlersBehind(design: Design, sourceId: string): Handlers {
   const awaited = (id: string): readonly ResolvedEdge[] => routableEdges(design, id).filter(canForward);
   const first = awaited(sourceId);
   // A service or job that starts a journey handles it itself.
-  if (first.some(({ source }) => source.kind.role !== "source" && !forwardsRequests(design, source))) return [];
+  if (first.some(({ source }) => source.kind.role !== "source" && !forwardsRequests(design, source)))
+    return { all: [], hasChoice: false };
   const groups: ResolvedEdge[][] = [];
   for (const edge of edgesBehind(design, first, awaited)) {
     const { target, isAdmissionCheck } = edge;
@@ -95,14 +103,15 @@ function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
     if (group === undefined) groups.push([edge]);
     else group.push(edge);
   }
-  if (groups.filter((group) => group.some(({ isAdmissionCheck }) => !isAdmissionCheck)).length < 2) return [];
+  const targets = groups.filter((group) => group.some(({ isAdmissionCheck }) => !isAdmissionCheck));
   const isService = ([edge]: readonly ResolvedEdge[]): number => Number(edge?.target.kind.role === "server");
-  return groups.sort(descending(isService)).map((group) => {
+  const all = groups.sort(descending(isService)).map((group) => {
     const copyIds = unique(group.map(({ edge }) => edge.target));
     const [id = "", ...others] = copyIds;
     const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
     return { id, copyIds, label: nodeName(design, id) + copies };
   });
+  return { all, hasChoice: targets.length > 1 };
 }
 
 /** Whether a component is a name server, or a resolver, which calls only name servers and caches. */

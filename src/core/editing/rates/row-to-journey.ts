@@ -1,0 +1,88 @@
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { mapRecords, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { addJourney } from "#src/core/design/commands/journey-commands.ts";
+import type { Command, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { settingsByJourney } from "#src/core/design/edge-settings.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { isPlainRecord, ownField } from "#src/core/design/json-value.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { journeyName, namesIn, unusedName } from "#src/core/design/names.ts";
+import { parseRowId } from "#src/core/design/row-id.ts";
+import type { Handler } from "#src/core/paths/handled-by.ts";
+import { routeThrough } from "#src/core/paths/route-through.ts";
+import { rowSharesOf } from "#src/core/paths/split-by-service.ts";
+import { definedFields, filterKeys, nonEmpty } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+
+/** Returns the ID that a row has after `rowToJourney`. A journey keeps its own. */
+export function journeyIdAfter(design: Design, id: string): string {
+  return parseRowId(id).serviceId === null ? id : nextId(design, journeyName(design, id).replace(":", ""));
+}
+
+/** Makes a row an ordinary journey with the same traffic and SLOs. It does nothing to a journey. */
+export const rowToJourney: Command<{ readonly id: string }> = (design, { id }) => {
+  const { journeyId, serviceId } = parseRowId(id);
+  const parent = design.journeys.get(journeyId);
+  if (parent === undefined) return rejectUnknownId("journeys", journeyId);
+  if (serviceId === null) return succeed(design);
+  const [service, share] = [...rowSharesOf(design, parent)].find(([each]) => each.id === serviceId) ?? [];
+  if (service === undefined || share === undefined) return rejectUnknownId("journeys", id);
+  const total = journeyRatePerSecond(design, parent);
+  const ratePerSecond = roundToDigits(share * total, 12);
+  const { ranges: _, ...rest } = withServiceRate(parent, service, 0);
+  const remaining = { ...rest, ratePerSecond: roundToDigits(Math.max(0, total - ratePerSecond), 12) };
+  const { source, operation, arrivals, latencyTargets, availabilityTarget, consistency, priority, route } = parent;
+  const inherited = { operation, arrivals, latencyTargets, availabilityTarget, consistency, priority, route };
+  const journey = { id: journeyIdAfter(design, id), source, ratePerSecond, ...definedFields(inherited) };
+  const reduced = { ...design, journeys: put(design.journeys, remaining) };
+  return addServiceJourney(reduced, { journey, name: journeyName(design, id), service, similar: parent });
+};
+
+/** Lets a command that edits a journey take a row too, by making it a journey first. */
+export function onRow<Args extends { readonly journeyId: string }>(command: Command<Args>): Command<Args> {
+  return (design, args) => {
+    const changed = rowToJourney(design, { id: args.journeyId });
+    return changed.ok
+      ? command(changed.value, { ...args, journeyId: journeyIdAfter(design, args.journeyId) })
+      : changed;
+  };
+}
+
+interface ServiceJourney {
+  readonly journey: Journey;
+  readonly name: string;
+  readonly service: Handler;
+  /** The new journey gets this one's values of the settings that vary by journey. */
+  readonly similar: Journey | undefined;
+}
+
+/** Adds a journey whose route leads to one service. */
+export const addServiceJourney: Command<ServiceJourney> = (design, { journey, name, service, similar }) => {
+  const { id, source } = journey;
+  const unused = unusedName(name.slice(0, limits.labelLength - 4), namesIn(design.journeys));
+  const added = addJourney(design, { journey: { ...journey, name: unused, ...(similar?.guessed && { guessed: {} }) } });
+  if (!added.ok) return added;
+  const edges = mapRecords(design.edges, (edge) => (similar ? withValuesOf(edge, similar.id, id) : edge));
+  return routeThrough(
+    { ...added.value, edges },
+    { journeyId: id, fromId: source, toId: service.id, includesStart: true },
+  );
+};
+
+function withValuesOf(edge: DesignEdge, fromId: string, toId: string): DesignEdge {
+  const copied = settingsByJourney.flatMap((key) => {
+    const values = edge.settings?.[key];
+    if (!isPlainRecord(values) || ownField(values, fromId) === undefined) return [];
+    return [[key, { ...values, [toId]: Number(values[fromId]) }] as const];
+  });
+  return copied.length === 0 ? edge : { ...edge, settings: { ...edge.settings, ...Object.fromEntries(copied) } };
+}
+
+/** Sets the rate of one service, or makes it a guess again if the rate is null. */
+export function withServiceRate(journey: Journey, service: Handler, rate: number | null): Journey {
+  const { serviceRates = {}, ...rest } = journey;
+  const others = filterKeys(serviceRates, (id) => !service.copyIds.includes(id));
+  const rates = nonEmpty(rate === null ? others : { ...others, [service.id]: rate });
+  return rates === undefined ? rest : { ...rest, serviceRates: rates };
+}
