@@ -45,7 +45,7 @@ const fresh: History = { isBatched: false, isAlert: false, isSampled: false, isP
 /**
  * Propagates journeys through the design and guesses each node's calls from the traffic that reaches it.
  * @param order nodes in topological order, callers first
- * @returns the journeys that reach a write-only connection or a replicated or imported database
+ * @returns the journeys that reach a database, a replicated component, or a write-only connection
  */
 export function guessTraffic(
   sketch: Sketch,
@@ -96,11 +96,11 @@ export function guessTraffic(
     guessMisses(visit);
     guessTargetGroups(sketch, visit);
     const isReplicated = Number(node.record.settings?.["replicasPerShard"]) > 0;
-    // A typed sketch shows what its writes do, but an imported system has writes that its source leaves out.
-    const isImportedDatabase = node.record.from !== undefined && isStore(node) && isBackingKind(node.kind);
+    // A write costs a database several reads and bypasses its cache, so the mix always matters there.
+    const isDatabase = isStore(node) && isBackingKind(node.kind);
     if (
       isReplicated ||
-      isImportedDatabase ||
+      isDatabase ||
       node.outgoing.some((edge) => edge.values.get("condition") === "write" || isReplication(edge))
     ) {
       for (const { journey } of visit.flows) needWrites.add(journey);
