@@ -21,13 +21,8 @@ function ask(sketch: string, type: string) {
 }
 
 it.each([
-  ["mix", "30%", 300, "users 1000/s -> api -> postgres: always\napi -> stripe: on write"],
-  ["mix", "100", 1000, "users 1000/s -> api -> postgres: always\napi -> stripe: on write"],
-  ["share", "2.5", 25, "users reads 1000/s -> api -> postgres, elasticsearch"],
-  ["share", "0", 0, "users reads 1000/s -> api -> postgres, elasticsearch"],
   ["hit-ratio", "70", 900, "users reads 3000/s -> cloudfront -> s3"],
   ["batch", "30", 30, "sensors writes 900/s -> kafka -> worker -> clickhouse"],
-  ["split", "60%, 30%, 10%", 90, gateway],
 ])("previews a typed %s of %s as %d req/s on the last connection", (type, typed, rate, sketch) => {
   const { state, other } = ask(sketch, type);
   const statement = valueOrNull(readOtherAnswer(other, typed));
@@ -36,16 +31,16 @@ it.each([
   expect(result?.traffic[0]?.demandPerSecond).toBeCloseTo(rate, 0);
 });
 
-it.each(["60, 40", "60, 30, 20"])("rejects the split %s among three targets", (typed) => {
-  expect(readOtherAnswer(ask(gateway, "split").other, typed)).toEqual({
-    ok: false,
-    problem: "Enter 3 percentages that add up to 100%.",
-  });
+it("fills the editor's slots with questions that aren't about rates", () => {
+  const state = solve(sketchFrom(`${gateway}; menu service -> redis, postgres, stripe; fans reads 900/s -> cdn -> s3`));
+  const types = (skipsRates: boolean) => questionsOf(state, [], { skipsRates }).map(({ type }) => type);
+  expect(types(false)).toContain("split");
+  expect(types(true)).toEqual(["hit-ratio"]);
 });
 
 it("keeps the question on screen first while it's open, even if it no longer matters", () => {
   const firstOf = (cdn: string, pinnedId?: string): string | undefined =>
-    questionsOf(solve(sketchFrom(`${gateway}; admins reads 1/s -> ${cdn} -> s3`)), [], pinnedId)[0]?.type;
+    questionsOf(solve(sketchFrom(`${gateway}; admins reads 1/s -> ${cdn} -> s3`)), [], { pinnedId })[0]?.type;
   expect(firstOf("cdn")).toBe("split");
   expect(firstOf("cdn", "hit-ratio:cdn")).toBe("hit-ratio");
   expect(firstOf("cdn 60% hit rate", "hit-ratio:cdn")).toBe("split");

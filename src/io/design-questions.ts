@@ -1,5 +1,11 @@
 import { estimateQuestions, findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
-import type { AnswerResult, AnswerSyntax, Candidate, Question } from "#src/core/assumptions/questions/question.ts";
+import type {
+  AnswerResult,
+  AnswerSyntax,
+  Candidate,
+  Question,
+  QuestionOptions,
+} from "#src/core/assumptions/questions/question.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withAnswer } from "./plan-edit.ts";
@@ -8,14 +14,18 @@ import { writeStatement } from "./write-statement.ts";
 export function questionsOf(
   state: SolvedState,
   inputs: readonly RankedInput[],
-  pinnedId?: string,
+  options?: QuestionOptions,
 ): readonly Question[] {
-  return findQuestions(state, inputs, answerSyntaxOf(state), pinnedId);
+  return findQuestions(state, inputs, answerSyntaxOf(state), options);
 }
 
 /** Lists the questions without the results of their answers, which is much faster. */
-export function openQuestionsOf(state: SolvedState, inputs: readonly RankedInput[]): readonly Candidate[] {
-  return estimateQuestions(state, inputs, answerSyntaxOf(state));
+export function openQuestionsOf(
+  state: SolvedState,
+  inputs: readonly RankedInput[],
+  options?: QuestionOptions,
+): readonly Candidate[] {
+  return estimateQuestions(state, inputs, answerSyntaxOf(state), options);
 }
 
 function answerSyntaxOf({ design }: SolvedState): AnswerSyntax {

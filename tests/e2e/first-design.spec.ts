@@ -110,7 +110,7 @@ test("drawing 8 components by mouse and reading their metrics and risks takes at
   await input.enter("1k");
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
   await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
-  await input.clickOn(paneSection(page, "Journeys").getByRole("listitem").getByRole("button").first());
+  await input.clickOn(paneSection(page, "Journeys").getByRole("rowheader").getByRole("button").first());
   await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
   expect(input.actions).toBeLessThanOrEqual(20);
 
@@ -126,15 +126,15 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
 
   await withinActions(page, 4, "add a write journey with an SLO", async (input) => {
     await input.clickOn(page.getByRole("button", { name: "Add journey" }));
-    await expect(tasks.journeyField(page, "Rate of Users: writes")).toBeFocused();
+    await expect(tasks.journeyField(page, "Rate of New journey")).toBeFocused();
     await input.enter("500");
-    await input.clickOn(tasks.journeyField(page, "p99 SLO of Users: writes"));
+    await input.clickOn(tasks.journeyField(page, "p99 SLO of New journey"));
     await input.enter("300");
     await tasks.expectWritesAndSlo(page);
   });
 
   await withinActions(page, 1, "find a journey's slowest step", async (input) => {
-    await input.clickOn(journeyRow(page, "Users: reads"));
+    await input.clickOn(journeyRow(page, "API"));
     await tasks.expectSlowestStep(page);
   });
 
@@ -156,10 +156,11 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
   });
 
   await openTab(page, "Overview");
-  await withinActions(page, 3, "change a guess to every request", async (input) => {
+  await withinActions(page, 3, "change a guessed hit ratio", async (input) => {
     await input.clickOn(tasks.questionsButton(page));
-    await input.clickOn(tasks.everyRequestChoice(page));
-    await input.clickOn(page.getByRole("button", { name: "Confirm" }));
+    await expect(page.getByRole("button", { name: "Confirm" })).toBeEnabled();
+    await input.clickOn(tasks.hitRatioField(page));
+    await input.enter("0");
     await tasks.expectEveryRequest(page);
   });
 

@@ -124,7 +124,8 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
     await expect(target).toBeFocused();
   };
   await openEmptyDesign(page);
-  await pasteText(page, compose);
+  // With a second public listener, the import asks where traffic enters.
+  await pasteText(page, compose.replace("image: adminer", 'image: adminer\n    ports: ["8080:8080"]'));
   const reads = page.getByLabel("Peak requests per second");
   await expect(reads).toBeFocused();
   await page.keyboard.type("many");
@@ -148,7 +149,7 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
   await expect(entry.getByRole("radio", { name: /^api / })).toBeChecked();
   await page.keyboard.press("Enter");
   await expect(list(page, "Questions").getByRole("heading", { level: 4 })).toBeFocused();
-  await expect(list(page, "Questions")).toContainText("2 of 3");
+  await expect(list(page, "Questions")).toContainText(/Where do requests from Users enter\?.*Undo/s);
   await expect(preview(page)).toContainText("No traffic reaches proxy");
   await expect(list(page, "Guessed")).not.toContainText("Calls from Users");
   const diagram = preview(page).getByRole("img", { name: /^Diagram of 9 components/ });

@@ -1,4 +1,4 @@
-import { inspectorPane, paneSection } from "./support/analysis-pane.ts";
+import { addInspectorGroup, inspectorPane, paneSection } from "./support/analysis-pane.ts";
 import { openEmptyDesign } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
 import { componentNode } from "./support/editor.ts";
@@ -15,16 +15,16 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
   const section = paneSection(page, "Journeys");
   const bar = page.getByRole("region", { name: "Selected journey" });
   const payment = page.getByRole("group", { name: /^API to Stripe/ });
-  const steps = section.getByRole("list", { name: "Steps of Users: writes" }).getByRole("listitem");
+  const steps = section.getByRole("list", { name: "Steps of New journey" }).getByRole("listitem");
   const isInJourney = /in the selected journey/;
 
   await test.step("a new journey writes, is selected, and has its rate focused", async () => {
     await section.getByRole("button", { name: "Add journey" }).click();
     await page.keyboard.type("50");
-    await expect(section.getByRole("textbox", { name: "Rate of Users: writes" })).toHaveValue("50");
-    await section.getByRole("textbox", { name: "p99 SLO of Users: writes" }).fill("10");
+    await expect(section.getByRole("textbox", { name: "Rate of New journey" })).toHaveValue("50");
+    await section.getByRole("textbox", { name: "p99 SLO of New journey" }).fill("10");
     await expect(section.getByRole("img", { name: "Misses its latency SLO" })).toBeVisible();
-    await expect(steps).toHaveText([/^1 API/, /^2 PostgreSQL/, /^3 Stripe.*slowest/]);
+    await expect(steps).toHaveText([/^API/, /^PostgreSQL/, /^Stripe.*slowest/]);
     await expect(bar).toContainText(/3 steps add up to \d+.ms mean latency/);
     await expect(componentNode(page, "Stripe").getByRole("img", { name: /^Step 3 adds/ })).toBeVisible();
   });
@@ -32,7 +32,7 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
   await test.step("a click removes a connection after a hint, and the toast undoes that", async () => {
     const { x, y } = await pointOn(payment, 0.9);
     await page.mouse.move(x, y);
-    await expect(page.getByRole("tooltip")).toContainText("Click to remove from Users: writes");
+    await expect(page.getByRole("tooltip")).toContainText("Click to remove from New journey");
     await page.mouse.click(x, y);
     await expect(steps).toHaveCount(2);
     await expect(payment).not.toHaveAccessibleName(isInJourney);
@@ -56,7 +56,7 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
     await bar.getByRole("button", { name: /^Journey/ }).click();
     await page.getByRole("menuitem", { name: "Journey settings" }).click();
     const inspector = inspectorPane(page);
-    await inspector.getByRole("button", { name: "Consistency", exact: true }).click();
+    await addInspectorGroup(page, "Consistency");
     const consistency = inspector.getByRole("combobox", { name: "Consistency" });
     await expect(consistency).toHaveValue("");
     for (const value of ["eventual", ""]) {
@@ -66,8 +66,8 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
     await inspector.getByRole("button", { name: "Workload", exact: true }).click();
     await inspector.getByLabel("Workload model").selectOption({ label: "Closed: users with think time" });
     await inspector.getByRole("button", { name: "Close inspector" }).click();
-    await expect(section.getByRole("textbox", { name: "Users of Users: writes" })).toHaveValue("100");
-    await section.getByRole("button", { name: "Settings of Users: writes" }).click();
+    await expect(section.getByRole("textbox", { name: "Users of New journey" })).toHaveValue("100");
+    await section.getByRole("button", { name: "Settings of New journey" }).click();
     await inspector.getByRole("button", { name: "Remove journey" }).click();
     await expect(bar).toHaveCount(0);
   });

@@ -136,15 +136,15 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
   await test.step("add a write journey with an SLO", async () => {
     await tabTo(page, analysisTab(page, "Overview"), "F6");
     await activate(page.getByRole("button", { name: "Add journey" }));
-    await expectVisibleFocus(tasks.journeyField(page, "Rate of Users: writes"));
+    await expectVisibleFocus(tasks.journeyField(page, "Rate of New journey"));
     await enter(page, "500");
-    await tabTo(page, tasks.journeyField(page, "p99 SLO of Users: writes"));
+    await tabTo(page, tasks.journeyField(page, "p99 SLO of New journey"));
     await enter(page, "300");
     await tasks.expectWritesAndSlo(page);
   });
 
   await test.step("find a journey's slowest step", async () => {
-    await activate(journeyRow(page, "Users: reads"), "Shift+Tab");
+    await activate(journeyRow(page, "API"), "Shift+Tab");
     await tasks.expectSlowestStep(page);
   });
 
@@ -175,13 +175,13 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
     await expect(page.locator("[data-region=pane] :focus")).toHaveCount(1);
   });
 
-  await test.step("change a guess to every request", async () => {
+  await test.step("change a guessed hit ratio", async () => {
     await tabTo(page, analysisTab(page, "Risks"), "Shift+Tab");
     await activate(analysisTab(page, "Overview"), "ArrowLeft");
     await activate(tasks.questionsButton(page));
     await expect(page.getByRole("button", { name: "Confirm" })).toBeEnabled();
-    await tabTo(page, page.getByRole("radio", { name: /^On cache miss/ }));
-    await activate(tasks.everyRequestChoice(page), "ArrowDown");
+    await tabTo(page, tasks.hitRatioField(page));
+    await enter(page, "0");
     await tasks.expectEveryRequest(page);
   });
 

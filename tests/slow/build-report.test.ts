@@ -159,7 +159,7 @@ describe("the report's first page", () => {
 
   test("fails a design that's overloaded at an assumed capacity, and names the assumption", () => {
     expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toMatch(
-      /\*\*FAIL: .* is overloaded[.,].*\*\* Its capacity is an assumption/,
+      /\*\*FAIL: .* is overloaded[.,].* This assumes [\d,]+\sreq\/s per instance\.\*\*/,
     );
   });
 

@@ -26,10 +26,13 @@ function reportAfter(design: Design, fix: LeadFix, load = 1) {
 
 describe("the lead sentence", () => {
   test.each([
-    ["users 1k/s -> api -> orders db", "Handles 1,000 req/s. Orders DB is the first limit, at about 5,600."],
+    [
+      "users 1k/s -> api -> orders db",
+      "Handles 1,000 req/s. Orders DB is the first limit, at about 5,600, assuming 5,600 req/s per instance.",
+    ],
     [
       "users 12k/s -> api -> orders db",
-      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Overall, 53% of requests fail and 47% are slow. Its capacity is an assumption.",
+      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Overall, 53% of requests fail and 47% are slow. This assumes 5,600 req/s per instance.",
     ],
     [
       "users 900/s -> api x2 (capacityPerSecond: 300)",
@@ -41,7 +44,7 @@ describe("the lead sentence", () => {
     ],
     [
       "users 1k/s -> api -> orders db: 50%",
-      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 req/s in total.",
+      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 req/s in total, assuming 5,600 req/s per instance.",
     ],
     ["users -> api", "No traffic yet. Set a request rate to find the limits."],
   ])("answers %s", (text, expected) => {

@@ -14,7 +14,7 @@ function solve(design: Design): SolvedState | null {
 /** Passes no ranked inputs, so that the questions about capacity wait for the editor. */
 export const ask: ImportRequests["ask"] = ({ design }) => {
   const state = solve(design);
-  return state && { report: state.report, questions: questionsOf(state, []) };
+  return state && { report: state.report, questions: questionsOf(state, [], { skipsRates: true }) };
 };
 
 export const tryAnswer: ImportRequests["tryAnswer"] = ({ design, text, edges }) => {

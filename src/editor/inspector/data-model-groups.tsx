@@ -76,7 +76,12 @@ function RecordGroup({ title, setting, names, children }: RecordGroupProps): JSX
     uiStore(session).set(settingsRequestSlice, request.table === "design" ? { table: "design" } : null);
   }, [session, title, request]);
   return (
-    <InspectorGroup title={title} summary={names.join(", ") || "None"} isHeldOpen={request !== null}>
+    <InspectorGroup
+      title={title}
+      summary={names.join(", ") || "None"}
+      isEmpty={names.length === 0}
+      isHeldOpen={request !== null}
+    >
       <div ref={content} className={styles["section"]} data-records>
         {children}
       </div>

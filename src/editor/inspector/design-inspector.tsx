@@ -7,7 +7,7 @@ import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
 import { FieldRow } from "./field-row.tsx";
-import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
+import { EmptyGroups, InspectorGroup, InspectorSection } from "./inspector-group.tsx";
 import styles from "./journey-inspector.module.css";
 
 /** Edits the design's name and its requirements, with the estimates that follow from them. */
@@ -47,6 +47,7 @@ export function DesignInspector() {
         prompt="Enter records per day and record size to estimate storage."
       />
       <DataModelGroups design={design} />
+      <EmptyGroups />
     </>
   );
 }

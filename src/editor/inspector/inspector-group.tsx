@@ -1,8 +1,11 @@
-import { ChevronDown } from "lucide-react";
-import { type JSX, type ReactNode, useId } from "react";
+import { ChevronDown, Plus } from "lucide-react";
+import { type JSX, type ReactNode, useEffect, useId, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { excluding } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector-group.module.css";
 
 interface InspectorSectionProps {
@@ -34,26 +37,91 @@ export function setGroupOpen(session: Session, title: string, isOpen: boolean): 
   ui.set(openGroupsSlice, new Set(isOpen ? [...others, title] : others));
 }
 
+interface HiddenGroup {
+  readonly title: string;
+  /** Opens the group and focuses its heading. */
+  readonly show: () => void;
+}
+
+const hiddenGroupsSlice = defineSlice<readonly HiddenGroup[]>(() => []);
+
+/** Offers the groups that are hidden because they're empty. */
+export function EmptyGroups(): JSX.Element | null {
+  const session = useSessionCommands();
+  const groups = useUi(hiddenGroupsSlice);
+  const heading = "Add details";
+  if (groups.length === 0) return null;
+  return (
+    <InspectorGroup title={heading} summary={groups.map(({ title }) => title).join(", ")}>
+      <div className={styles["additions"]}>
+        {groups.map(({ title, show }) => (
+          <Button
+            key={title}
+            size="small"
+            icon={<Plus size={14} />}
+            onClick={() => {
+              show();
+              setGroupOpen(session, heading, false);
+            }}
+          >
+            {title}
+          </Button>
+        ))}
+      </div>
+    </InspectorGroup>
+  );
+}
+
 interface InspectorGroupProps {
   readonly title: string;
   /** One line that describes the content. */
   readonly summary?: ReactNode;
   /** Keeps the group open, for example while it shows an error. */
   readonly isHeldOpen?: boolean;
+  /** Hides the group while it's closed. Its inspector must render `EmptyGroups`, which offers it. */
+  readonly isEmpty?: boolean;
   readonly children: ReactNode;
 }
 
 /** A folded group. It mounts its content only while it's open. */
-export function InspectorGroup({ title, summary, isHeldOpen = false, children }: InspectorGroupProps): JSX.Element {
+export function InspectorGroup({
+  title,
+  summary,
+  isHeldOpen = false,
+  isEmpty = false,
+  children,
+}: InspectorGroupProps): JSX.Element | null {
   const session = useSessionCommands();
   const summaryId = useId();
   const isOpen = useUi(openGroupsSlice, (titles) => titles.has(title)) || isHeldOpen;
   const setOpen = (shouldOpen: boolean): void => setGroupOpen(session, title, shouldOpen);
+  const toggle = useRef<HTMLButtonElement>(null);
+  // A group must not disappear under the user who empties or closes it.
+  const [isShown, setShown] = useState(false);
+  if (!isShown && (isOpen || !isEmpty)) setShown(true);
+  useEffect(() => {
+    if (isShown) return;
+    const ui = uiStore(session);
+    const show = (): void => {
+      flushSync(() => setGroupOpen(session, title, true));
+      toggle.current?.focus();
+    };
+    const group = { title, show };
+    ui.set(hiddenGroupsSlice, [...ui.get(hiddenGroupsSlice), group]);
+    return () => ui.set(hiddenGroupsSlice, excluding(ui.get(hiddenGroupsSlice), [group]));
+  }, [session, title, isShown]);
+  if (!isShown) return null;
   return (
     <div className={styles["group"]}>
       <div className={styles["toggle"]}>
         <h3>
-          <button type="button" aria-expanded={isOpen} aria-describedby={summaryId} onClick={() => setOpen(!isOpen)}>
+          <button
+            ref={toggle}
+            type="button"
+            aria-expanded={isOpen}
+            aria-describedby={summaryId}
+            onClick={() => setOpen(!isOpen)}
+          >
             {title}
           </button>
         </h3>

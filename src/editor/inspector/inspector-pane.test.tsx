@@ -48,7 +48,10 @@ test("offers a type for a plain box, and can use its note as the rationale", asy
   await click("button", "Choose type");
   expect(await screen.findByRole("menu")).toBeVisible();
   await userEvent.keyboard("{Escape}");
+  expect(screen.queryByRole("button", { name: "Rationale" })).toBeNull();
+  await click("button", "Add details");
   await click("button", "Rationale");
+  expect(await find("button", "Rationale")).toHaveFocus();
   await click("button", "Use text from pinned note");
   expect(await find("textbox", /^Why is this component needed/)).toHaveValue("No seat is sold twice");
 });

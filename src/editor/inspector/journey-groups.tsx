@@ -31,10 +31,18 @@ export function JourneyGroups({ editor }: GroupProps) {
       >
         <WorkloadFields editor={editor} />
       </InspectorGroup>
-      <InspectorGroup title="Latency SLOs by percentile" summary={slos.join(", ") || "None"}>
+      <InspectorGroup
+        title="Latency SLOs by percentile"
+        summary={slos.join(", ") || "None"}
+        isEmpty={slos.length === 0}
+      >
         <LatencySloFields editor={editor} />
       </InspectorGroup>
-      <InspectorGroup title="Consistency" summary={capitalize(consistency ?? "not set")}>
+      <InspectorGroup
+        title="Consistency"
+        summary={capitalize(consistency ?? "not set")}
+        isEmpty={consistency === undefined}
+      >
         <SelectField
           label="Consistency"
           hideLabel

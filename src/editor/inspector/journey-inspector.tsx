@@ -12,9 +12,9 @@ import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
-import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
 import { RangeEditor } from "#src/editor/shared/range-editor.tsx";
 import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -25,7 +25,7 @@ import { labeledOptions, optionsById } from "#src/editor/widgets/fields/options.
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";
-import { InspectorSection } from "./inspector-group.tsx";
+import { EmptyGroups, InspectorSection } from "./inspector-group.tsx";
 import { JourneyGroups } from "./journey-groups.tsx";
 import styles from "./journey-inspector.module.css";
 import { MeasurementsGroup } from "./measurements-group.tsx";
@@ -84,8 +84,10 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
         {journey.users === undefined ? <RateRow design={design} editor={editor} /> : <UserRows editor={editor} />}
       </InspectorSection>
       <InspectorSection title="Route">
-        <HandledByField journeyId={id} />
         <div className={styles["inline"]}>
+          <Button size="small" onClick={() => startTracing(session, id)}>
+            Trace path
+          </Button>
           <Button size="small" onClick={() => showSequence(session, id)}>
             Show sequence
           </Button>
@@ -127,6 +129,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
       <MeasurementsGroup target={{ type: "journey", id }} measurements={stored.measurements} />
       <JourneyGroups editor={editor} />
       <TraitsGroup owner={stored} />
+      <EmptyGroups />
       <div className={styles["footer"]}>
         <Button
           size="small"

@@ -41,6 +41,7 @@ export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGro
     <InspectorGroup
       title={title}
       summary={count === 0 ? "None" : formatQuantity(count, "load")}
+      isEmpty={count === 0}
       isHeldOpen={request !== null}
     >
       <div ref={content} className={styles["section"]}>

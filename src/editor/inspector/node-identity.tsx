@@ -113,7 +113,7 @@ export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
     session.run(`Edit rationale for ${recordName(node)}`, setReason, { id: node.id, reason });
   const note = allAnnotations(design).find(({ pinnedTo, text }) => pinnedTo === node.id && text)?.text;
   return (
-    <InspectorGroup title="Rationale" summary={node.reason || "Not set"}>
+    <InspectorGroup title="Rationale" summary={node.reason || "Not set"} isEmpty={!node.reason}>
       <TextField
         label="Why is this component needed? Cite a metric."
         multiline

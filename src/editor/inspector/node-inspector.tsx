@@ -17,6 +17,7 @@ import { AnalysisErrors } from "./analysis-errors.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
 import styles from "./inspector.module.css";
 import { InspectorFrame } from "./inspector-frame.tsx";
+import { EmptyGroups } from "./inspector-group.tsx";
 import { MeasurementsGroup } from "./measurements-group.tsx";
 import { NodeConnections } from "./node-connections.tsx";
 import type { NodeProps } from "./node-identity.tsx";
@@ -82,6 +83,7 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       <DataModelGroups design={design} node={node} />
       <NodeRationale design={design} node={node} kind={kind} />
       <NodeIdentity design={design} node={node} kind={kind} />
+      <EmptyGroups />
     </InspectorFrame>
   );
 }

@@ -24,6 +24,7 @@ export function TraitsGroup({ owner }: { readonly owner: TraitOwner }): JSX.Elem
     .filter((id) => hasTrait(owner, id))
     .map((id) => `${traitTexts[id].label}${guessed.has(id) ? " (guessed)" : ""}`);
   const interviewTraits = traits.filter((id) => table !== "journeys" && traitTexts[id].isForInterviews);
+  const isEmpty = summary.length === 0 && traits.every((id) => owner.traits?.[id] === undefined);
   const renderTrait = (id: TraitId): JSX.Element => (
     <FieldRow key={id} isWide>
       <SelectField
@@ -46,7 +47,7 @@ export function TraitsGroup({ owner }: { readonly owner: TraitOwner }): JSX.Elem
     </FieldRow>
   );
   return (
-    <InspectorGroup title="Traits" summary={capitalize(summary.join(", ") || "none")}>
+    <InspectorGroup title="Traits" summary={capitalize(summary.join(", ") || "none")} isEmpty={isEmpty}>
       <div>{excluding(traits, interviewTraits).map(renderTrait)}</div>
       {interviewTraits.length === 0 ? null : (
         <div className={styles["section"]}>

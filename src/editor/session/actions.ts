@@ -267,10 +267,10 @@ export function sessionActions(session: Session): readonly Action[] {
     },
     {
       id: "handled-by",
-      name: "Choose services for journeys",
+      name: "Edit traffic by service",
       group: "design",
-      keywords: ["handled by", "route", "gateway", "guess"],
-      run: () => session.showPage("routes"),
+      keywords: ["handled by", "choose services for journeys", "read and write mix", "route", "gateway", "guess"],
+      run: () => session.showPage("journeys"),
     },
     ...paneCommands.map(
       ([id, page, title = pageTitle(page)]): Action => ({
@@ -292,7 +292,7 @@ const paneCommands: readonly (readonly [id: string, page: PanePage, title?: stri
   ["load-curve", "load-curve"],
   ["capacity", "utilization"],
   ["percentiles", "percentiles"],
-  ["paths", "paths"],
+  ["paths", "journeys", "Latency by step"],
   ["traces", "traces"],
   ["simulation", "traces", "Simulation details"],
   ["findings", "risks"],

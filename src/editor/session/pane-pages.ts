@@ -15,7 +15,6 @@ const tabs = {
       "peak-backlog": "Backlog over time",
       utilization: "Utilization by component",
       percentiles: "Latency percentiles",
-      paths: "Request paths",
       traces: "Traces",
     },
   },
@@ -43,7 +42,6 @@ const tabs = {
   assumptions: {
     label: "Assumptions",
     sections: {
-      routes: "Handled by",
       guesses: "Guessed traffic",
       defaults: "Uncertain inputs",
       "guessed-machines": "Guessed machines",

@@ -10,7 +10,6 @@ export const sectionsByTab = {
     "Latency vs. load",
     "Utilization by component",
     "Latency percentiles",
-    "Request paths",
     "Traces",
   ],
   Risks: [
@@ -22,7 +21,7 @@ export const sectionsByTab = {
     "Accepted risks",
   ],
   Cost: ["Cost by component", "Cost by journey", "Cost by resource", "Prices"],
-  Assumptions: ["Handled by", "Guessed traffic", "Uncertain inputs", "Auto-sized components", "Capacity estimate"],
+  Assumptions: ["Guessed traffic", "Uncertain inputs", "Auto-sized components", "Capacity estimate"],
 } as const;
 
 export type TabName = keyof typeof sectionsByTab;
@@ -71,15 +70,15 @@ export function answer(page: Page): Locator {
 }
 
 export function journeyRow(page: Page, name: string): Locator {
-  const rows = page.getByRole("region", { name: "Journeys", exact: true }).locator("li > button[aria-expanded]");
+  const rows = page.getByRole("region", { name: "Journeys", exact: true }).locator("th > button[aria-expanded]");
   return rows.filter({ has: page.getByText(name, { exact: true }) });
 }
 
-/** Selects a journey, and returns its row with the details. */
+/** Opens a journey or a service in the table, and returns the section, which has the details. */
 export async function openJourney(page: Page, name: string): Promise<Locator> {
   const row = journeyRow(page, name);
   if ((await row.getAttribute("aria-expanded")) === "false") await row.click();
-  return row.locator("..");
+  return page.getByRole("region", { name: "Journeys", exact: true });
 }
 
 /** Opens the section's tab, and expands the section if it's collapsed. */
@@ -119,6 +118,12 @@ export function inspectorPane(page: Page): Locator {
 /** Expands a folded group of the inspector. It stays open from one selection to the next. */
 export function openInspectorGroup(page: Page, title: string): Promise<void> {
   return inspectorPane(page).getByRole("button", { name: title, exact: true, expanded: false }).click();
+}
+
+/** Opens a group that the inspector hides because it's empty. */
+export async function addInspectorGroup(page: Page, title: string): Promise<void> {
+  await openInspectorGroup(page, "Add details");
+  await inspectorPane(page).getByRole("button", { name: title, exact: true }).click();
 }
 
 export function allSettings(page: Page): Locator {

@@ -17,9 +17,9 @@ export const firstRisk = (page: Page): Locator => paneSection(page, "Other risks
 export const riskCard = (page: Page): Locator => page.getByRole("article", { name: topRisk });
 export const player = (page: Page): Locator => page.getByRole("region", { name: "Simulation", exact: true });
 export const questionsButton = (page: Page): Locator => page.getByRole("button", { name: /could change this answer/ });
-const cacheQuestion = "When does API call PostgreSQL?";
-export const everyRequestChoice = (page: Page): Locator =>
-  page.getByRole("form", { name: cacheQuestion }).getByRole("radio", { name: /^Every request.*Fails at this load/ });
+const cacheQuestion = "What is the hit ratio of Redis?";
+export const hitRatioField = (page: Page): Locator =>
+  page.getByRole("form", { name: cacheQuestion }).getByRole("textbox", { name: "Another percentage" });
 const databaseConnection = (page: Page): Locator => page.getByRole("group", { name: /^API to PostgreSQL/ });
 
 /** Types the sketch on the home page, and waits for its results. */
@@ -56,15 +56,15 @@ export async function expectWritesAndSlo(page: Page): Promise<void> {
   await expect(componentNode(page, "API")).toHaveAccessibleName(/40,500 per second/);
   // 20% of the reads miss the cache.
   await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/8,500 per second/);
-  await expect(journeyField(page, "p99 SLO of Users: writes")).toHaveValue("300");
-  await expect(metricTile(page, "p99 latency")).toContainText(/Users: writes.*SLO (300\sms|likely met|at risk)/u);
+  await expect(journeyField(page, "p99 SLO of New journey")).toHaveValue("300");
+  await expect(metricTile(page, "p99 latency")).toContainText(/New journey.*SLO (300\sms|likely met|at risk)/u);
 }
 
 export async function expectSlowestStep(page: Page): Promise<void> {
   const steps = page.getByRole("list", { name: "Steps of Users: reads" }).getByRole("listitem");
-  await expect(steps).toHaveText([/^1 API +slowest \+/, /^2 Redis +\+/, /^3 PostgreSQL 20% +\+/]);
-  await expect(steps.first().getByText("slowest")).toBeInViewport();
-  const addedMs = (await steps.allInnerTexts()).map((text) => Number(/\+([\d.]+)/.exec(text)?.[1]));
+  await expect(steps).toHaveText([/^API .*the slowest step/, /^Redis +\d/, /^PostgreSQL 20% +\d/]);
+  await expect(steps.first()).toBeInViewport();
+  const addedMs = (await steps.allInnerTexts()).map((text) => Number(/([\d.]+)\sms/u.exec(text)?.[1]));
   expect(addedMs[0]).toBe(Math.max(...addedMs));
   await expect(componentNode(page, "API").getByRole("img", { name: /^Step 1 adds/ })).toBeVisible();
 }
@@ -92,7 +92,7 @@ export async function expectTopRiskFixed(page: Page): Promise<void> {
 }
 
 export async function expectEveryRequest(page: Page): Promise<void> {
-  await expect(databaseConnection(page)).toHaveAccessibleName(/, every request, .*40,500 per second/);
+  await expect(databaseConnection(page)).toHaveAccessibleName(/40,500 per second/);
   await expect(page.getByText(cacheQuestion)).toHaveCount(0);
   await expect(componentNode(page, "PostgreSQL").getByText("Overloaded", { exact: true })).toBeVisible();
 }

@@ -18,14 +18,22 @@ import type { ImpactEstimator } from "./impact.ts";
 import { otherPercentage } from "./other-answer.ts";
 import type { Candidate, Option } from "./question.ts";
 
-/**
- * Lists the guesses about each client's mix and each component's type and settings.
- * @param isUpperBound skips the trials, and assumes that each guess changes the verdict
- */
-export function guessCandidates(state: SolvedState, estimator: ImpactEstimator, isUpperBound: boolean): Candidate[] {
+interface GuessSearch {
+  /** Skips the trials, and assumes that each guess changes the verdict. */
+  readonly isUpperBound: boolean;
+  readonly skipsRates: boolean;
+}
+
+/** Lists the guesses about each client's mix and each component's type and settings. */
+export function guessCandidates(
+  state: SolvedState,
+  estimator: ImpactEstimator,
+  { isUpperBound, skipsRates }: GuessSearch,
+): Candidate[] {
+  const isWanted = (guess: Guess): boolean => needsTrials(guess) && !(skipsRates && guess.type === "rate");
   const trials = isUpperBound
-    ? guessesToTry(state, needsTrials).map((guess) => ({ guess, variants: [], changesVerdict: true }))
-    : tryGuesses(state, needsTrials);
+    ? guessesToTry(state, isWanted).map((guess) => ({ guess, variants: [], changesVerdict: true }))
+    : tryGuesses(state, isWanted);
   return trials.map((each) => guessCandidate(state, estimator, each));
 }
 
@@ -88,7 +96,6 @@ function guessCandidate(
     ...aboutNode("mix", journey.source),
     question,
     reason,
-    other: otherPercentage({ type: "rates", node: journey.source, reads: 0, writes: total }),
     options,
     doubt: writeJourney ? 0.5 : 0.15,
     impact,

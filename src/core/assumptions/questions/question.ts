@@ -86,6 +86,13 @@ export interface Question {
   readonly template: string;
 }
 
+export interface QuestionOptions {
+  /** The question on screen, which comes first while it's open, however little it matters. */
+  readonly pinnedId?: string | undefined;
+  /** Leaves out the questions about traffic that the editor's journey table and connection rates set. */
+  readonly skipsRates?: boolean;
+}
+
 export interface Option {
   readonly label: string;
   readonly statement: Statement;

@@ -10,7 +10,6 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { ImpactEstimator } from "./impact.ts";
-import { otherPercentage } from "./other-answer.ts";
 import type { AnsweredCall, Candidate, Option } from "./question.ts";
 
 /** The share of a router's requests that an answer gives to its main target. */
@@ -55,7 +54,6 @@ export function routingCandidates(
         type: "split",
         question: `How does ${nodeName(design, router)} split its requests?`,
         reason: `Its connections to ${names} have no percentages.`,
-        other: { ...otherPercentage(assumed.statement), label: `Percentages for ${names}` },
         ...subjects,
         options: [
           assumed,

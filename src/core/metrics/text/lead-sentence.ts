@@ -16,7 +16,7 @@ import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/co
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { digitsOfLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { required } from "#src/core/util/required.ts";
-import { hasAssumedLimit } from "../assumed-limits.ts";
+import { type DecidingGuess, decidingGuess, formatGuess } from "../deciding-guess.ts";
 import { guessedFlowOf } from "../guessed-flow.ts";
 import {
   bottleneckOf,
@@ -53,15 +53,20 @@ export interface LeadSentence {
   readonly title: string;
   /** The evidence for a problem, or the first limit of a healthy design. */
   readonly detail: string;
+  /** The guess that decides the answer. `detail` ends with it. */
+  readonly guess: DecidingGuess | null;
   readonly caveat: string | null;
   /** The ID of the component that the answer is about. */
   readonly node: string | null;
 }
 
-type Answer = Omit<LeadSentence, "caveat"> & { readonly note?: string };
+type Answer = Omit<LeadSentence, "caveat" | "guess"> & {
+  readonly note?: string;
+  readonly guess?: DecidingGuess | null;
+};
 
 export function leadSentence(design: Design, report: HeadlineReport): LeadSentence {
-  const { note, ...answer } = withUnreadFirst(design, report, answerOf(design, report));
+  const { note, guess = null, ...answer } = withUnreadFirst(design, report, answerOf(design, report));
   const { isPartial, unreached } = report.verdict.coverage;
   // Even a few idle components matter in an import, whose source may only fail to show their callers.
   const idle = unreached.filter((id) => design.nodes.get(id)?.from);
@@ -74,8 +79,8 @@ export function leadSentence(design: Design, report: HeadlineReport): LeadSenten
     describeUnprocessed(design, report),
     describeThrottling(design, report),
     report.omitted && formatOmissions(design, report.omitted),
-  ].filter((sentence) => sentence !== answer.detail);
-  return { ...answer, caveat: joinNonEmpty(caveats, " ") || null };
+  ].filter((sentence) => sentence && !answer.detail.startsWith(sentence));
+  return { ...answer, guess, caveat: joinNonEmpty(caveats, " ") || null };
 }
 
 export function formatLead(design: Design, report: HeadlineReport): string {
@@ -92,7 +97,7 @@ function withUnreadFirst(design: Design, report: HeadlineReport, answer: Answer)
   const unread = describeUnread(design);
   if (unread === null) return answer;
   if (!needsFix(report)) return { ...unread, tone: "near", node: null };
-  return { ...answer, ...unread, note: asNote(answer) };
+  return { ...answer, ...unread, guess: null, note: asNote(answer) };
 }
 
 const asNote = ({ title, detail, note }: Answer): string => joinNonEmpty([title, detail, note], " ");
@@ -128,8 +133,12 @@ function answerOf(design: Design, report: HeadlineReport): Answer {
   const throttled = mostThrottledOf(report);
   if (throttled === undefined) return healthyAnswer(design, report);
   const title = `${nodeName(design, throttled.id)} ${throttled.limitBasis === "estimate" ? "may reject" : "rejects"} requests.`;
-  return { ...warn(title, `${formatExceededLimit(design, throttled)}.`), node: ownerId(throttled.id) };
+  const guess = decidingGuess(design, report, throttled.id);
+  const detail = joinNonEmpty([`${formatExceededLimit(design, throttled)}.`, describeGuess(guess)], " ");
+  return { tone: "near", title, detail, guess, node: ownerId(throttled.id) };
 }
+
+const describeGuess = (guess: DecidingGuess | null): string | null => guess && `This assumes ${formatGuess(guess)}.`;
 
 const failureTitles: Readonly<Record<string, string>> = {
   "Unbounded loop": "Calls loop forever",
@@ -168,7 +177,6 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
     `${formatTimeout(design, timeout)}, so even the requests that it handles fail${retries}.`;
   const first = others.find((id) => id === bottleneckOf(report) && !saturatesFirst(report, node));
   const notes = [
-    hasAssumedLimit(design, report, cause.id) && "Its capacity is an assumption.",
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
     first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
   ];
@@ -178,10 +186,12 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   const effect = report.journeys.some((journey) => isFailing(report.verdict, journey))
     ? `Overall, ${describeOutcome(designOutcome(report.journeys))}.`
     : "This fails no requests.";
+  const guess = decidingGuess(design, report, cause.id);
   return {
     tone: "over",
     title: missing.length === 0 ? `${subject}.` : `${subject}, so ${misses}.`,
-    detail: joinNonEmpty([describeOverload(design, report, cause), reason, effect], " "),
+    detail: joinNonEmpty([describeOverload(design, report, cause), reason, effect, describeGuess(guess)], " "),
+    guess,
     note: joinNonEmpty(notes, " "),
     node,
   };
@@ -250,12 +260,18 @@ function withoutUnitOf(first: string, second: string): string {
 function healthyAnswer(design: Design, report: HeadlineReport): Answer {
   const rate = formatRateOf(sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond));
   const slos = report.verdict.slos.length === 0 ? "" : ` and ${inSentence(formatVerdict(design, report))}`;
-  const node = limitsOf(report).loadLimit?.node;
+  const limits = limitsOf(report);
+  const node = limits.loadLimit?.node;
+  const hasLimit = limits.loadLimit !== null && !isLimitPending(report);
+  const bottleneck = node ?? limits.breakingLoads[0]?.node;
+  const guess = hasLimit && bottleneck !== undefined ? decidingGuess(design, report, bottleneck, limits) : null;
+  const limit = describeFirstLimit(design, report, rate);
   const isAtLimit = verdictStatus(design, report) === "near";
   return {
     tone: isAtLimit ? "near" : "plain",
     title: isAtLimit ? `Has no headroom at ${rate}.` : `Handles ${rate}${slos}.`,
-    detail: describeFirstLimit(design, report, rate),
+    detail: guess === null ? limit : `${limit.slice(0, -1)}, assuming ${formatGuess(guess)}.`,
+    guess,
     node: node == null ? null : ownerId(node),
   };
 }

@@ -69,7 +69,7 @@ describe("overload severity", () => {
       missing: [{ of: "a", setting: "capacityPerSecond" }],
     });
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
-    expect(formatLead(design, report)).toMatch(/^a is overloaded\..* Its capacity is an assumption/);
+    expect(formatLead(design, report)).toMatch(/^a is overloaded\..* This assumes 100\sreq\/s per instance\./);
   });
 
   it.each([
@@ -78,7 +78,7 @@ describe("overload severity", () => {
   ])("is critical for %s", (_, node) => {
     const design = chain(500, [node]);
     expect(riskOf(design, saturated)?.severity).toBe("critical");
-    expect(formatLead(design, analyze(design))).toMatch(/^a is overloaded\.(?!.*assumption)/);
+    expect(formatLead(design, analyze(design))).toMatch(/^a is overloaded\.(?!.*assumes)/);
   });
 
   it("isn't critical if the capacity comes from a product name, or if only an SLO is set", () => {

@@ -2,8 +2,6 @@ import type { ReactElement } from "react";
 import { isMinor } from "#src/core/assumptions/guess.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
-import { handledByOf } from "#src/core/paths/handled-by.ts";
-import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -27,20 +25,12 @@ export function AssumptionsPage(): ReactElement {
   const assumptions = useAssumptions();
   const { design, status, autoSized } = assumptions;
   const hasMetrics = status !== "unavailable";
-  const routedIds = [...design.journeys.keys()].filter((id) => handledByOf(design, id) !== null);
   return (
     <>
       <PanePageHeader title="All assumptions" onBack={() => session.showPage("overview")} />
       <TabBody>
         <PaneNote>Plimsoll fills in the values that you haven't set. Change the ones that you know.</PaneNote>
         <GuessesSection {...assumptions} />
-        {routedIds.length > 0 && (
-          <PaneSection id="routes">
-            {routedIds.map((id) => (
-              <HandledByField key={id} journeyId={id} isInList />
-            ))}
-          </PaneSection>
-        )}
         {hasMetrics ? <UncertainInputsSection {...assumptions} /> : null}
         <MachinesSection {...assumptions} />
         {hasMetrics && allowsGuesses(design) ? <AutoSizedSection design={design} components={autoSized} /> : null}

@@ -43,7 +43,7 @@ test("requirements set the traffic until the user enters a rate", async () => {
   await expectRate(347);
 
   await click("button", "Back");
-  await click("button", /^Reads/, await openSection("Journeys"));
+  await openSection("Journeys");
   await enter("Rate of Reads", "500");
   await expectRate(535);
   runAction("pane-assumptions");

@@ -1,8 +1,7 @@
 import { useDeferredValue, useMemo } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { handledByOf } from "#src/core/paths/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 
@@ -32,28 +31,22 @@ export function TrafficNotices({ level }: Pick<TrafficWarning, "level">) {
 function Notice({ check, edges, message, fix, apply }: TrafficWarning) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const needsService = useSession(
-    ({ design }) =>
-      check === "dead-end" &&
-      edges.length > 0 &&
-      [...design.journeys.keys()].some((id) => handledByOf(design, id)?.current.length === 0),
-  );
+  const needsRoute = check === "dead-end" && edges.length > 0 && apply === undefined;
   return (
     <div className={styles["notice"]} data-tone="near">
       <p>
         {message}{" "}
-        {(apply === undefined && !needsService) || isReadOnly ? (
-          `${fix}.`
+        {apply === undefined || isReadOnly ? (
+          `${fix}${needsRoute ? ", with Trace path" : ""}.`
         ) : (
           <PaneLink
             onClick={({ currentTarget }) => {
               // The fix removes this button.
               currentTarget.closest<HTMLElement>("[role=tabpanel]")?.focus();
-              if (apply === undefined) session.showPage("routes");
-              else session.runOrNotify(fix, apply, null);
+              session.runOrNotify(fix, apply, null);
             }}
           >
-            {apply === undefined ? "Choose a service in Handled by" : fix}
+            {fix}
           </PaneLink>
         )}
       </p>

@@ -6,6 +6,7 @@ import { recordName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
 import { confirmFlow } from "#src/core/editing/journeys/confirm-flow.ts";
+import { formatGuess } from "#src/core/metrics/deciding-guess.ts";
 import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { describeUnread } from "#src/core/metrics/text/describe-unread.ts";
@@ -24,11 +25,13 @@ import {
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import styles from "./answer.module.css";
+import { GuessField } from "./guess-field.tsx";
 
 const plain = (title: string, detail = ""): LeadSentence => ({
   tone: "plain",
   title,
   detail,
+  guess: null,
   caveat: null,
   node: null,
 });
@@ -40,7 +43,7 @@ export function Answer(): ReactElement {
   // A simulated failure or fix would contradict the analysis.
   const isScenario = useShownRun(({ effects, config }) => effects.length > 0 || config.fixedDesign !== undefined);
   const sentence = useLeadSentence();
-  const { tone, title, detail, caveat, node } = isScenario ? scenario : sentence;
+  const { tone, title, detail, guess, caveat, node } = isScenario ? scenario : sentence;
   const session = useSessionCommands();
   const [design, headline, isReadOnly] = [useDesign(), useHeadline(), useIsReadOnly()];
   const { sources = [], rates = [] } = findUnread(design) ?? {};
@@ -48,9 +51,10 @@ export function Answer(): ReactElement {
   const canConfirm = !isScenario && !isReadOnly && !canDismiss && headline && guessedFlowOf(design, headline).caveat;
   const hidden = useSession(({ diagram }) => node && diagram.shown?.hidden.has(node) && diagram.nodes.get(node));
   const heading = useRef<HTMLHeadingElement>(null);
+  const focusHeading = (): void => heading.current?.focus();
   function accept(label: string, change: (design: Design) => Design): void {
     // The focused button is about to be removed.
-    heading.current?.focus();
+    focusHeading();
     session.runOrNotify(label, (each) => succeed(change(each)), null);
   }
   return (
@@ -59,7 +63,15 @@ export function Answer(): ReactElement {
         <h3 ref={heading} tabIndex={-1}>
           {isolateRtl(title)}
         </h3>{" "}
-        <p>{isolateRtl(detail)}</p> {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
+        {guess === null || isReadOnly ? (
+          <p>{isolateRtl(detail)}</p>
+        ) : (
+          <p>
+            {isolateRtl(detail.slice(0, detail.lastIndexOf(formatGuess(guess))))}
+            <GuessField key={guess.name} guess={guess} onDone={focusHeading} />
+          </p>
+        )}{" "}
+        {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
         {canDismiss && (
           <PaneLink onClick={() => accept("Ignore unread input", clearUnread)}>Ignore unread input</PaneLink>
         )}
@@ -86,13 +98,13 @@ function useLeadSentence(): LeadSentence {
   const design = useDesign();
   const headline = useHeadline();
   const reason = useSession(describeMissingReport);
-  const [lastLimit, setLastLimit] = useState<string | null>(null);
+  const [lastLimit, setLastLimit] = useState<Pick<LeadSentence, "detail" | "guess"> | null>(null);
   if (headline === null) return { ...plain(`${reason}.`), ...describeUnread(design) };
   const sentence = leadSentence(design, headline);
   // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
   const isHealthy = sentence.tone === "plain" && hasTraffic(design);
-  if (isHealthy && isLimitPending(headline)) return { ...sentence, detail: lastLimit ?? sentence.detail };
-  const limit = isHealthy ? sentence.detail : null;
-  if (limit !== lastLimit) setLastLimit(limit);
+  if (isHealthy && isLimitPending(headline)) return { ...sentence, ...lastLimit };
+  const limit = isHealthy ? { detail: sentence.detail, guess: sentence.guess } : null;
+  if (limit?.detail !== lastLimit?.detail) setLastLimit(limit);
   return sentence;
 }

@@ -21,7 +21,7 @@ interface PaneAnswerProps extends Omit<ComponentProps<typeof AnswerForm>, "answe
 
 /** Answers a question about the open design, and highlights its subjects on the canvas. */
 export function PaneAnswer({ question, canConfirm, onConfirm, ...form }: PaneAnswerProps): ReactElement {
-  const { type, nodes, edges } = question;
+  const { nodes, edges } = question;
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const report = useHeadline();
@@ -42,13 +42,7 @@ export function PaneAnswer({ question, canConfirm, onConfirm, ...form }: PaneAns
       canConfirm={canConfirm && !isReadOnly}
       onConfirm={() => session.runOrNotify("Answer question", applyAnswer, answer.text) && onConfirm()}
     >
-      <PaneLink
-        onClick={() =>
-          type === "journey" ? session.showPage("routes") : showSettings(session, "nodes", nodes[0] ?? "")
-        }
-      >
-        Another answer
-      </PaneLink>
+      <PaneLink onClick={() => showSettings(session, "nodes", nodes[0] ?? "")}>Another answer</PaneLink>
     </AnswerForm>
   );
 }

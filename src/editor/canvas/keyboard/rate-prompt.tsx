@@ -19,7 +19,7 @@ import styles from "./rate-prompt.module.css";
 
 /** The prompt's offset below its client and its size including suggested rates, in pixels. */
 const promptOffset = 28;
-const promptSize = { width: 180, height: 96 };
+const promptSize = { width: 180, height: 64 };
 
 /** Returns the prompt's box for a node's box. Both are in screen pixels. */
 export function ratePromptBox({ x, y, width, height }: Box): Box {

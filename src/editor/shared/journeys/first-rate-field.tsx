@@ -1,8 +1,6 @@
 import { type ReactElement, type Ref, useRef, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
-import type { Command } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
@@ -10,29 +8,8 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { Button } from "#src/editor/widgets/button.tsx";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
-import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./first-rate-field.module.css";
-
-/** Each value is the percentage of reads. */
-const mixes = [
-  { value: "", label: "Guess reads/writes" },
-  { value: "100", label: "All reads" },
-  ...[99, 90, 80, 50, 10].map((reads) => ({ value: `${reads}`, label: `${reads}% reads, ${100 - reads}% writes` })),
-  { value: "0", label: "All writes" },
-];
-
-const setMixedRate: Command<Readonly<{ source: string; total: number; mix: string }>> = (
-  design,
-  { source, total, mix },
-) => {
-  if (mix === "") return setRate(design, { source, ratePerSecond: total });
-  const percent = { read: Number(mix), write: 100 - Number(mix) };
-  const operations = (["read", "write"] as const).filter((operation) => percent[operation] > 0);
-  return applyEach(design, operations, (changed, operation) =>
-    setRate(changed, { source, operation, ratePerSecond: (total * percent[operation]) / 100 }),
-  );
-};
 
 interface FirstRateFieldProps {
   readonly source: string;
@@ -43,13 +20,12 @@ interface FirstRateFieldProps {
   readonly onDone?: () => void;
 }
 
-/** Asks for the rate and the read and write mix of a client without traffic. Enter or leaving applies both. */
+/** Asks for the rate of a client without traffic. Enter or leaving applies it. */
 export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstRateFieldProps): ReactElement {
   const session = useSessionCommands();
   const name = useSession(({ design }) => nodeName(design, source));
   const group = useRef<HTMLFieldSetElement>(null);
   const [text, setText] = useState("");
-  const [mix, setMix] = useState("");
   const [error, setError] = useState<string>();
   const leave = onDone ?? (() => group.current?.closest<HTMLElement>("[tabindex]")?.focus());
 
@@ -62,8 +38,8 @@ export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstR
       return false;
     }
     const design = session.getDesign();
-    const args = { source, total: parsed.value, mix };
-    if (!session.runOrNotify(`Set request rate of ${name}`, setMixedRate, args)) return false;
+    const args = { source, ratePerSecond: parsed.value };
+    if (!session.runOrNotify(`Set request rate of ${name}`, setRate, args)) return false;
     // The first rate brings the first results, which the client's inspector would cover.
     if (!hasTraffic(design) && callsFrom(design, source).length > 0) session.select([], []);
     return true;
@@ -98,7 +74,6 @@ export function FirstRateField({ source, hiddenLabel, inputRef, onDone }: FirstR
           />
         )}
       </Field>
-      <SelectField label="Read and write mix" hideLabel={!!hiddenLabel} value={mix} options={mixes} onChange={setMix} />
       <p>
         {(text === "" ? ["100/s", "1k/s", "10k/s"] : [text]).map((rate) => (
           // Keep these out of the tab order, because keyboard users can type the rate.
