@@ -143,7 +143,7 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expectText(page, shop);
 
   await press("Control+Home", "Control+.", "Enter");
-  await expect.poll(() => editor(page).evaluate(readText)).toContain("100% reads -> shop");
+  await expect.poll(() => editor(page).evaluate(readText)).toContain("90% reads -> shop");
   await press("Control+End");
   await page.keyboard.type("shop -> lock (redsi)");
   await expect(page.getByText(/^Line 3: /)).toBeVisible();

@@ -4,7 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test("a cache that shields its database can be simulated, fixed, and accepted as a risk", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("textbox", { name: /^Type components/ }).fill("users 40k/s -> api -> redis, postgres");
+  await page.getByRole("textbox", { name: /^Type components/ }).fill("users reads 40k/s -> api -> redis, postgres");
   await page.keyboard.press("Enter");
   const title = "Redis outage overloads PostgreSQL";
   await paneSection(page, "Other risks").getByRole("button", { name: title }).click();
@@ -43,7 +43,7 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
 
 test("one entry lists the managed services, and each is accepted separately", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("textbox", { name: /^Type components/ }).fill("users 100/s -> alb -> api -> dynamodb, s3");
+  await page.getByRole("textbox", { name: /^Type components/ }).fill("users reads 100/s -> alb -> api -> dynamodb, s3");
   await page.keyboard.press("Enter");
   await openTab(page, "Risks");
   await expect(paneSection(page, "Single points of failure")).toContainText("None.");

@@ -51,6 +51,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   check: ({ target }) => `checking a token or session in ${target} doesn't change it`,
   remainder: ({ source }) => `the percentages at ${source} don't add up to 100%`,
   primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
+  "read-path": ({ source, target }) => `${source} sends its writes to a broker, which leaves the reads for ${target}`,
   replica: ({ source, target }) => `${source} handles only writes, and ${target} accepts only reads`,
   "separate-cache": ({ source, target }) =>
     `the name or use of the cache that ${source} calls suggests it doesn't cache ${target}`,

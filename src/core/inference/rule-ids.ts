@@ -30,6 +30,7 @@ export type EdgeRule =
   | "path"
   | "earlier"
   | "primary"
+  | "read-path"
   | "cache-miss"
   | "check"
   | "replica"

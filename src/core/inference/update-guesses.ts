@@ -1,7 +1,9 @@
 import type { Design, DesignEdge, DesignNode, JsonValue, Table } from "#src/core/design/document.ts";
 import { type Guessable, guessedValues, userSettings } from "#src/core/design/guesses.ts";
+import { edgesFrom } from "#src/core/design/queries.ts";
 import { settleShapes } from "#src/core/design/style/shapes.ts";
 import { indexById } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { inferTraffic } from "./infer-traffic.ts";
 import { forwards, roleOf } from "./sketch.ts";
@@ -20,7 +22,9 @@ export function updateGuesses(before: Design, drawn: Design): Design {
     [...before.journeys.values()].flatMap(({ source }) => {
       const mix = mixOf(inferred, source);
       const isKept = mix === mixOf(unedited, source) && !added.some((journey) => journey.source === source);
-      return isKept && mix !== mixOf(before, source) ? source : [];
+      const stored = mixOf(before, source);
+      if (!isKept || mix === stored) return [];
+      return !stored.includes("write") && gainsWriteCall(unedited, inferred, source) ? [] : source;
     }),
   );
   const [old, after] =
@@ -54,8 +58,17 @@ function mixOf({ journeys }: Design, client: string): string {
     .join();
 }
 
+/** Whether an edit gave a client a connection that only writes use. Without writes, every read would use it. */
+function gainsWriteCall(before: Design, after: Design, client: string): boolean {
+  const isForWrites = (edge: DesignEdge | undefined): boolean => edge?.settings?.["condition"] === "write";
+  const reached = reachableFrom([client], (id) => edgesFrom(after, id).map(({ target }) => target));
+  return [...after.edges.values()].some(
+    (edge) => reached.has(edge.source) && isForWrites(edge) && !isForWrites(before.edges.get(edge.id)),
+  );
+}
+
 /** Explicit values that an outdated guess would multiply or contradict. */
-const shareKeys = ["calls", "weight", "condition", "hitRatio"];
+const shareKeys = ["calls", "ratePerSecond", "weight", "condition", "hitRatio"];
 
 function readingOf(record: Guessable): JsonValue {
   const explicit = userSettings(record);

@@ -48,7 +48,7 @@ test("keeps a percentage of reads on a connection as its share", () => {
 
 test.each([
   ["fans 4k/s -> booking -> mysql, stripe", "read 3600, write 400, write 60"],
-  ["fans 4k/s -> booking -> mysql", "read 4000, write 60"],
+  ["fans 4k/s -> booking -> redis", "read 4000, write 60"],
 ])("guesses the same mix for %j with a block as before it", (sketch, rates) => {
   expect(ratesOf(applyTextSyntax(`${sketch}\n${buy}`).design)).toBe(rates);
   expect(ratesOf(applyTextSyntax(buy, applyTextSyntax(sketch)).design)).toBe(rates);

@@ -3,12 +3,12 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
-import { confirmGuesses, singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
+import { confirmGuesses, isGuessed, singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { excluding, indexById, sumBy } from "#src/core/util/collections.ts";
+import { excluding, indexById, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -121,6 +121,22 @@ export function planRates(
     }
     setRate(existing[operation][before] ?? null, node, operation, perSecond, draft);
   }
+  keepTotal(node, journeys, draft, note);
+}
+
+/** If an edit sets one side of a guessed mix, the other side gets what's left of the total. */
+function keepTotal(node: DesignNode, before: readonly Journey[], draft: Draft, note: (text: string) => void): void {
+  const mix = before.filter((journey) => isGuessed(journey, "ratePerSecond"));
+  const [rest, other] = mix.filter((journey) => draft.journeys.get(journey.id) === journey);
+  if (mix.length !== 2 || rest === undefined || other !== undefined) return;
+  const total = sumBy(mix, ({ ratePerSecond = 0 }) => ratePerSecond);
+  const typed = sumBy(excluding(mix, [rest]), ({ id }) => draft.journeys.get(id)?.ratePerSecond ?? 0);
+  const inTable = sum(Object.values(rest.serviceRates ?? {}));
+  const ratePerSecond = roundToDigits(Math.max(total - typed, inTable), 12);
+  if (ratePerSecond === rest.ratePerSecond) return;
+  draft.journeys.set(rest.id, { ...rest, ratePerSecond });
+  const [newTotal, remainder] = [formatRateOf(typed + ratePerSecond), formatRateOf(ratePerSecond)];
+  note(`${recordName(node)} sends ${newTotal} in total, which leaves ${remainder} for ${rest.operation ?? "read"}s.`);
 }
 
 /** In "200/s, peak 2k/s", both rates describe the same traffic. */

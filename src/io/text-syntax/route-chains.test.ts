@@ -37,7 +37,7 @@ it("shares a service that no client's line names", () => {
 it.each([
   "web 100/s -> lb -> api 1\nmobile 50/s -> lb -> api 2",
   "web 100/s -> gateway -> menu, orders\nmobile 50/s -> gateway",
-  "web 100/s -> api -> postgres\nmobile 50/s -> api -> redis",
+  "web reads 100/s -> api -> postgres\nmobile reads 50/s -> api -> redis",
 ])("adds no route for %j", (text) => {
   expect([...sketchFrom(text).journeys.values()].map(({ route }) => route)).toEqual([undefined, undefined]);
 });

@@ -26,7 +26,7 @@ function open(text = "users 1000/s -> api -> mysql, stripe") {
 
 describe("inference during edits", () => {
   it("revisits guesses in the same undo step", () => {
-    const { session, design, run, rates } = open();
+    const { session, design, run, rates } = open("users 1000/s -> api -> geo, stripe");
     const before = design();
     run(removeItems, { ids: ["stripe"] });
     expect(rates()).toEqual(["read 1000"]);

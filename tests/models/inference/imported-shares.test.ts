@@ -57,6 +57,46 @@ describe("read and write mix", () => {
   });
 });
 
+describe("the only drawn path", () => {
+  const backend = [
+    "Backend -->|Check cache| Redis",
+    "Backend -->|Prompt| OpenAI",
+    "Backend -->|Save history| Postgres",
+  ];
+
+  test("gets the whole rate if a label behind the entry names a write", () => {
+    const rates = arrivals("Users --> Frontend -->|POST /chat| Backend", ...backend);
+    expect(rates).toMatchObject({ Backend: 200, OpenAI: 200, Postgres: 200 });
+  });
+
+  test("gets all of a frontend's requests if the client also reads elsewhere", () => {
+    const rates = arrivals("Users --> Frontend -->|POST /chat| Backend", "Users --> Catalog --> MySQL", ...backend);
+    expect(rates).toMatchObject({ Frontend: 100, Backend: 100, OpenAI: 100 });
+  });
+
+  test("gets the reads too if its label names various requests", () => {
+    expect(arrivals("Users --> Frontend -->|Sends requests| Backend --> Postgres")).toMatchObject({ Postgres: 200 });
+  });
+
+  test("isn't reduced again behind a route that gets only the writes", () => {
+    const routes = ["g -->|POST| Alpha --> Postgres & OpenAI", "g -->|GET| Beta --> Postgres"];
+    expect(arrivals("Users --> g[API Gateway]", ...routes)).toMatchObject({ Alpha: 20, OpenAI: 20 });
+  });
+});
+
+describe("a gateway in front of a broker", () => {
+  const writes = "Users --> g[API Gateway] --> Kafka --> Worker --> Postgres";
+
+  test("sends the reads to a cache that has an origin", () => {
+    expect(arrivals(writes, "g --> Redis --> Postgres")).toMatchObject({ Kafka: 20, Redis: 180 });
+  });
+
+  test("gets only writes if its cache is a rate limit counter", () => {
+    const { design } = importText("system.mmd", ["flowchart LR", writes, "g --> Redis"].join("\n"));
+    expect([...design.journeys.values()]).toMatchObject([{ operation: "write", ratePerSecond: 200 }]);
+  });
+});
+
 describe("side dependencies", () => {
   test.each([
     ["a browser's third party", [shop, "Users --> OpenAI"], { API: 200, OpenAI: 20 }],

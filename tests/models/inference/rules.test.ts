@@ -295,7 +295,7 @@ describe("guessed types", () => {
 
 describe("a single rate", () => {
   it.each([
-    ["users 1000/s -> api -> mysql", { read: 1000 }],
+    ["users 1000/s -> api -> mysql", { read: 900, write: 100 }],
     ["users 1000/s -> api -> mysql, stripe", { read: 900, write: 100 }],
     ["users 1000/s -> api -> mysql => read replica", { read: 900, write: 100 }],
     ["users reads 1000/s -> api -> mysql, stripe", { read: 1000 }],

@@ -72,7 +72,7 @@ describe("a plausible reading", () => {
     ["users 100/s -> api -> pinecone, openai, mysql: save chat", "api-to-mysql", 100],
     ["sensors 1000/s -> api x36 -> models: load weights hourly", "api-to-models", 0.01],
     [
-      "sensors 9/s -> kafka -> worker -> influxdb; users 40/s -> billing api -> influxdb",
+      "sensors 9/s -> kafka -> worker -> influxdb; users reads 40/s -> billing api -> influxdb",
       "billing-api-to-influxdb",
       40,
     ],

@@ -27,7 +27,7 @@ test.each([
   ["users reads 1000/s -> gateway -> projects 70%, search 10%", "gateway", "projects", 700],
   ["users writes 1000/s -> sqs -> sender -> ses; sender ~> dead letter queue: 0.5%", "sender", "dead letter queue", 5],
   ["users reads 1000/s -> bff -> tracks 60%, lists 35%; bff ~> kafka: 20%", "bff", "tracks", 600],
-  ["users 1k/s -> api -> token cache 99%, auth db 50 ms", "api", "auth db", 10],
+  ["users reads 1k/s -> api -> token cache 99%, auth db 50 ms", "api", "auth db", 10],
   ["users reads 1000/s -> api -> redis 90%, session cache, postgres", "api", "postgres", 100],
   ["users reads 1000/s -> cloudfront -> s3, api", "cloudfront", "api", 500],
   ["tenant admins 1000/s -> gateway -> billing api -> plan cache, billing db, queue", "billing api", "queue", 100],

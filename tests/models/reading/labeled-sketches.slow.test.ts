@@ -12,6 +12,8 @@ const knownMisses: Readonly<Record<string, readonly string[]>> = {
   "job-search": ["jobs api -> mysql"],
   // The cache holds prices, and not positions. It's one of the sketch's questions.
   "stock-brokerage": ["portfolio service -> positions db"],
+  // The author's catalog gets only reads, and the guessed writes bypass its cache.
+  "video-on-demand": ["catalog api -> catalog db"],
 };
 
 const names = readdirSync(folder).flatMap((file) => /^(.*)\.line\.txt$/.exec(file)?.[1] ?? []);

@@ -11,12 +11,13 @@ import { hasAny, tokenize } from "../tokens.ts";
 import { isChangeStream } from "./background-calls.ts";
 import { hasUserHitRate, holdsSeparateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
-import { isPossibleCall } from "./imported-calls.ts";
+import { isPossibleCall, namesVariousRequests, namesWriteStep } from "./imported-calls.ts";
 import { isOverhead, type Operation } from "./node-traffic.ts";
 import { namedKind } from "./node-types.ts";
 import type { Mix } from "./read-write-split.ts";
 import { operationInName } from "./routing.ts";
 import { isSideEffect } from "./side-calls.ts";
+import { isAdmissionCall } from "./weighted-calls.ts";
 
 const devices = tokenize(
   "sensor device iot camera meter tracker beacon thermostat vehicle agent host producer publisher webhook uploader writer",
@@ -38,7 +39,9 @@ export function guessMix(source: SketchNode): Mix {
   // A server with a job queue also has pages, but a function or an event producer may do nothing else.
   const isOptional = (edge: SketchEdge): boolean =>
     isPossibleCall(edge) &&
-    (edge.target.role !== "broker" || (edge.target.kind === "queue" && edge.source.kind !== "serverless-function")) &&
+    (edge.target.role === "broker"
+      ? edge.target.kind === "queue" && edge.source.kind !== "serverless-function"
+      : !namesWriteStep(edge)) &&
     hasAny(source.name, everyone);
   if (calls.some((edge) => isForWrites(edge) && !isOptional(edge)) && !hasDataToRead(source)) return "writes";
   if (hasAny(source.name, audiences)) return "reads";
@@ -68,16 +71,15 @@ function callsFrom(source: SketchNode, follows: (edge: SketchEdge) => boolean): 
 }
 
 function isMainCall(client: SketchNode, edge: SketchEdge): boolean {
-  return !isOverhead(edge) && !edge.skippedBy.has(client.record.id);
+  // A gateway's rate limit counter serves no reads, so they would end in a broker beside it.
+  const isCounter = isAdmissionCall(edge) && edge.source.outgoing.some(({ target }) => target.role === "broker");
+  return !isOverhead(edge) && !isCounter && !edge.skippedBy.has(client.record.id);
 }
 
 function explicitOperation(edge: SketchEdge): Operation | null {
   const condition = edge.values.get("condition");
   return condition === "read" || condition === "write" ? condition : labeledOperation(edge);
 }
-
-/** Matches "upload / poll" and "sends requests", in which one verb doesn't describe all the traffic. */
-const variousRequests = /^(?!GET|POST|PUT|PATCH|DELETE).*(?:[,&]| \/ | and |[Rr]equest)/s;
 
 /** Returns the operation that all entry points take. Requests with the other one would end at a router. */
 function entryOperation(source: SketchNode, isBuiltForReads: boolean): Operation | null {
@@ -86,7 +88,7 @@ function entryOperation(source: SketchNode, isBuiltForReads: boolean): Operation
   for (const node of reached) {
     for (const edge of forwards(node) ? node.outgoing : []) {
       if (!isMainCall(source, edge)) continue;
-      if (isPossibleCall(edge) && variousRequests.test(edge.record.name ?? "")) return null;
+      if (namesVariousRequests(edge)) return null;
       const [explicit, { target }] = [explicitOperation(edge), edge];
       const isWriter = changesData(edge) || (!isBuiltForReads && operationInName(target) === "write");
       if (explicit === null && forwards(target) && target.outgoing.length > 0) reached.add(target);

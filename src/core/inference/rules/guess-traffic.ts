@@ -19,7 +19,7 @@ import { groupByPath, storePaths } from "./client-paths.ts";
 import { dropOverriddenGuesses, guessAroundRoutes, guessAroundUserCalls } from "./guess-around-routes.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
-import { guessCallsPerRecord, guessOccasionalCalls, isFacadeCall } from "./imported-calls.ts";
+import { guessCallsPerRecord, guessOccasionalCalls, isFacadeCall, namesVariousRequests } from "./imported-calls.ts";
 import { guessByKeywords, hasKeywords } from "./keyword-routing.ts";
 import {
   carries,
@@ -31,8 +31,8 @@ import {
   restrict,
   type Visit,
 } from "./node-traffic.ts";
-import { guessRouting, guessSplits } from "./routing.ts";
-import { guessCheck, guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
+import { guessReadPaths, guessRouting, guessSplits } from "./routing.ts";
+import { guessCheck, guessEvent, guessSideCall, isOnlyBackend, namesAlert } from "./side-calls.ts";
 import { guessTargetGroups } from "./target-groups.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
 
@@ -159,6 +159,7 @@ function guessCalls(visit: Visit): void {
   for (const edge of visit.calls) guessSideCall(visit, edge);
   reopenDeadEnds(visit);
   if (isByKeywords) guessByKeywords(visit);
+  else guessReadPaths(visit);
   guessAroundRoutes(visit);
   guessAroundUserCalls(visit);
   for (const edge of visit.calls) {
@@ -180,6 +181,7 @@ function reopenStranded({ node, flows, calls }: Visit): void {
 function guessLabeledOperation(visit: Visit, edge: SketchEdge): void {
   const operation = edge.target.role === "replica" && hasExplicitShare(edge) ? "read" : labeledOperation(edge);
   if (operation === null || (edge.target.role === "cache" && edge.target.kind !== "cdn")) return;
+  if (namesVariousRequests(edge) && isOnlyBackend(visit, edge)) return;
   // A label such as "view" names the event that is published, and the keywords say which journey sends it.
   if (operation === "read" && edge.target.role === "broker" && hasKeywords(visit)) return;
   const isOnlyOther = operation === "read" ? !visit.hasReads : !visit.hasWrites;

@@ -11,6 +11,7 @@ import {
   takesQueries,
 } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
+import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
 import { isFeed } from "./serving-nodes.ts";
 import { competingCalls } from "./weighted-calls.ts";
@@ -18,6 +19,18 @@ import { competingCalls } from "./weighted-calls.ts";
 /** A typed connection is a step of a request. An imported one only says that the caller can make the call. */
 export function isPossibleCall({ record, isListed, source }: SketchEdge): boolean {
   return record.from !== undefined && !isListed && source.listed.size === 0;
+}
+
+/** Matches "upload / poll" and "sends requests", in which one verb doesn't describe all the traffic. */
+const variousRequests = /^(?!GET|POST|PUT|PATCH|DELETE).*(?:[,&]| \/ | and |[Rr]equest)/s;
+
+export function namesVariousRequests(edge: SketchEdge): boolean {
+  return isPossibleCall(edge) && variousRequests.test(edge.record.name ?? "");
+}
+
+/** A label such as "POST /chat" shows a step of a request, and not only that the caller can make the call. */
+export function namesWriteStep(edge: SketchEdge): boolean {
+  return labeledOperation(edge) === "write" && !namesVariousRequests(edge);
 }
 
 /** A deployment gives the address of a product such as Keycloak to everything that verifies its tokens. */
@@ -37,7 +50,7 @@ const backOffice = tokenize("admin backoffice doc swagger");
 const isLeaf = ({ target }: SketchEdge): boolean => target.outgoing.every(isOverhead);
 
 /** Guesses the imported calls that few requests make. */
-export function guessOccasionalCalls({ node, calls }: Visit): void {
+export function guessOccasionalCalls({ node, calls, hasReads }: Visit): void {
   const main = calls.filter((edge) => !isOverhead(edge) && edge.rules.get("calls") !== "config");
   // A label such as "fetch rates" says what a call does, and not that every read makes it.
   const open = main.filter(
@@ -54,6 +67,8 @@ export function guessOccasionalCalls({ node, calls }: Visit): void {
     if (hasAny(node.name, specialists)) return false;
     // A worker usually shares the application's variables, but few of its jobs need each third party.
     if (!isOnRequestPath(edge)) return hasDatabase && role === "external" && incoming.some(isOnRequestPath);
+    // The writes are usually a guessed fraction already, so a fraction of them would starve the path.
+    if (!hasReads) return false;
     // Without a database, an index or a warehouse holds the caller's data.
     if (sideKinds.test(kind)) return hasDatabase || !isBackingKind(kind);
     return hasDatabase && helpers.length > 2 && helpers.includes(edge);

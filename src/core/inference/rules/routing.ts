@@ -89,6 +89,18 @@ function guessEntries(visit: Visit): void {
   }
 }
 
+/** If a router sends its writes to a broker, the caches and data stores among its targets serve the reads. */
+export function guessReadPaths(visit: Visit): void {
+  const targets = visit.node.role === "router" ? routedTargets(visit.node) : [];
+  const takesWrites = (edge: SketchEdge): boolean =>
+    edge.target.role === "broker" &&
+    edge.values.get("condition") === "write" &&
+    visit.flows.every((flow) => flow.operation === "read" || carries(edge, flow));
+  if (!targets.some(takesWrites)) return;
+  for (const edge of targets)
+    if (edge.target.kind === "cache" || isStore(edge.target)) restrict(visit, edge, "read", "read-path");
+}
+
 /** Returns a test for the primaries of the replicas that `calls` reach, or null if they reach none. */
 function primaryTestOf(calls: readonly SketchEdge[]): ((node: SketchNode) => boolean) | null {
   const replicas = calls.map(({ target }) => behindPooler(target)).filter(({ role }) => role === "replica");

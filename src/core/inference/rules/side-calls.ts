@@ -19,7 +19,7 @@ import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
 import { holdsSeparateData } from "./cache-contents.ts";
 import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
-import { callsTokenIssuer, isOnRequestPath, isPossibleCall } from "./imported-calls.ts";
+import { callsTokenIssuer, isOnRequestPath, isPossibleCall, namesWriteStep } from "./imported-calls.ts";
 import { completeNode } from "./node-settings.ts";
 import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
@@ -84,8 +84,9 @@ function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed) return false;
   // An explicit percentage already picked these requests, so a guessed mix doesn't divide them again.
   if (visit.isPicked) return true;
-  // An import can lack a service's data, so only a stream is taken to get every request.
-  if (isPossibleCall(edge) && edge.target.kind !== "stream") return false;
+  // An import can lack a service's data, so only a stream or a frontend's only backend is taken to get every request.
+  const isOnlyPath = isOnlyBackend(visit, edge) && namesWriteStep(edge);
+  if (isPossibleCall(edge) && edge.target.kind !== "stream" && !isOnlyPath) return false;
   const others = visit.calls.filter(
     (call) => labeledOperation(call) !== "write" && !isSideEffect(call) && !isOverhead(call),
   );
@@ -97,6 +98,11 @@ function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
     (read) => written.has(read) || (isStore(read) && read.kind !== "search-index"),
   );
+}
+
+export function isOnlyBackend({ calls }: Visit, edge: SketchEdge): boolean {
+  const isBackend = isService(edge.target) || forwards(edge.target);
+  return isBackend && calls.every((call) => call === edge || isOverhead(call));
 }
 
 const perRequest = tokenize("each every encrypt decrypt sign tokenize detokenize unwrap introspect introspection");

@@ -51,7 +51,9 @@ export function isAdmissionCall(edge: SketchEdge): boolean {
   const { source, target, values } = edge;
   if (edgeRolesOf(source.kind)?.admission !== "asks" || values.has("weight") || isNamedRoute(edge)) return false;
   const callee = edgeRolesOf(target.kind)?.admission;
-  return callee === "answers" || callee === "counts" || isAuthorizer(target);
+  // As in the compiler, a cache with an origin serves data instead of counting requests.
+  const isCounter = callee === "counts" && target.outgoing.every((call) => call.target.role === "replica");
+  return callee === "answers" || isCounter || isAuthorizer(target);
 }
 
 /**
