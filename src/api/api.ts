@@ -1,6 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
@@ -35,7 +36,7 @@ import type * as Promised from "./types.ts";
 
 function validateInput(design: Promised.Design, options: object) {
   checkOptions(options);
-  return withCurrentProducts(unwrapOrThrow(readDesignValue(design, kindDirectory)));
+  return fitRates(withCurrentProducts(unwrapOrThrow(readDesignValue(design, kindDirectory))));
 }
 
 export const DesignError: new (...faults: never[]) => Promised.DesignError = Refusal;

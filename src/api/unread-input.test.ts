@@ -28,7 +28,7 @@ const lost = "admins 5/s -> api x2\ncustomers 5k/blink -> api";
 test.each([
   ["Couldn't read db.", root],
   ["Couldn't read a rate on a line with Customers", { "a.line.txt": lost }],
-  ["Couldn't read a rate on a line with Users", { "a.line.txt": "users 10/s -> api x1: 9k/s" }],
+  ["Couldn't read a rate on a line with Users", { "a.line.txt": "users 10/s -> api x1: 9k/s per user" }],
 ])("a saved design fails with “%s” until that's dismissed", (title, files) => {
   const design = open({ "a.plimsoll.json": printDesignFile(open(files)) });
   const report = analysisOf(design);
@@ -39,7 +39,7 @@ test.each([
   expect(analysisOf(clearUnread(design)).verdict.passed).toBe(true);
 });
 
-test.each(["customers -> api: 5k/s", "journey Buy: writes 5k/blink {\ncustomers -> api\n}"])(
+test.each(["customers -> api: 5k/s per user", "journey Buy: writes 5k/blink {\ncustomers -> api\n}"])(
   "marks the sender of the rate in %j",
   (text) => {
     expect(findUnread(sketch(`admins 5/s -> api\n${text}`))?.rates).toEqual(["customers"]);

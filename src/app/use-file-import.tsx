@@ -2,6 +2,7 @@ import { Fragment, type ReactElement, type ReactNode, useCallback, useEffect, us
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { chooseFiles } from "#src/editor/widgets/choose-files.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
@@ -60,7 +61,7 @@ async function readSmallDesign({ files = [], folders = [] }: ImportInput): Promi
       new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer()),
       kindDirectory,
     );
-    return read.ok && (read.notes ?? []).length === 0 ? read.value : null;
+    return read.ok && (read.notes ?? []).length === 0 ? fitRates(read.value) : null;
   } catch {
     return null;
   }

@@ -70,7 +70,7 @@ journey Track delivery: reads 15/s { patients -> tracking service -> location ca
   const unread = "catalog service -> mysql\norder service -> adyen\nlocation service -> locations (cassandra)\n";
   const good = `${unread}tracking service -> locations`;
   expect(await findMisses(good)).toEqual([0]);
-  expect(await findMisses(`${good}\npatients -> lb: 5k/s`)).toEqual([1]);
+  expect(await findMisses(`${good}\npatients -> lb: 5k/s per user`)).toEqual([1]);
   expect(await findMisses(good, "staff")).toEqual([0]);
   expect(await findMisses(unread)).toEqual([1, "answered-track-delivery"]);
   expect(await findMisses("")).toEqual([

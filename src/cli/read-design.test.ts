@@ -44,7 +44,7 @@ test("prints no JSON path in a warning about a text file", async () => {
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => stderr.mockRestore());
   const sketch = join(folder, "a.line.txt");
-  writeFileSync(sketch, "users 10/s -> api: 9k/s");
+  writeFileSync(sketch, "users 10/s -> api: 9k/s per user");
   await readDesign(sketch);
   expect(stderr.mock.calls.join("")).toContain(`${sketch}:1:20: “9k/s”`);
 });

@@ -7,6 +7,7 @@ import { recordReadWarnings } from "#src/api/read-warnings.ts";
 import type { ImportOptions } from "#src/api/types.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { once } from "#src/core/util/once.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
@@ -49,7 +50,7 @@ export function loadDesignArgument(args: DesignArguments, folder: string, fileAr
   const loaded =
     typeof design === "string"
       ? loadText(design, args)
-      : { design: unwrapOrThrow(readDesignValue(design, kindDirectory)), messages: [] };
+      : { design: fitRates(unwrapOrThrow(readDesignValue(design, kindDirectory))), messages: [] };
   const unread = [...(file === undefined ? [] : [fileArgument]), ...(args.with?.length ? ["with"] : [])];
   const notes = unread.map((name) => `Note: "${name}" wasn't read, because "design" is set.`);
   return { ...loaded, messages: [...notes, ...loaded.messages] };

@@ -4,6 +4,7 @@ import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
@@ -65,5 +66,5 @@ function readJsonFile(base: Design, text: string): Design {
     const { parent, position, size } = base.nodes.get(node.id) ?? node;
     return { ...(!node.position && parent === node.parent && definedFields({ position, size })), ...node };
   });
-  return { ...read.value, nodes };
+  return fitRates({ ...read.value, nodes });
 }

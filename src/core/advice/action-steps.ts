@@ -10,6 +10,7 @@ import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { hasOnlyLoads } from "#src/core/metrics/text/describe-unsolved.ts";
 import { missedSlos, sloUsage } from "#src/core/metrics/text/format-verdict.ts";
+import { withFollowingRates } from "#src/core/paths/connection-rates.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
@@ -72,9 +73,9 @@ export function alternativeCorrections(
 export function variantAfter(state: SolvedState, edits: readonly DesignEdit[]): Variant | null {
   const kinds = createKindDirectory(state.catalog);
   const edited = applyEach(state.design, edits, (design, edit) => applyEdit(design, { edit, kinds }));
-  return edited.ok
-    ? evaluateVariant(state, { design: finishEdit(state.design, edited.value) }, state.report.load)
-    : null;
+  if (!edited.ok) return null;
+  const design = finishEdit(state.design, withFollowingRates(state.design, edited.value));
+  return evaluateVariant(state, { design }, state.report.load);
 }
 
 export function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant, refined }: Step): TopAction {

@@ -4,11 +4,13 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
+import { forwards, roleOf } from "#src/core/inference/sketch.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { callsAt } from "./component-connections.ts";
 
 export type TrafficRule = Exclude<EdgeRule, "push" | "targets">;
 
@@ -52,8 +54,17 @@ export function guessedTraffic(
     if (key === "condition" && !isRouted && settings[key] === undefined && cacheOf(edge, report) !== null)
       return [{ key, value: "miss", rule: cacheMissRule }];
     const [rule, value] = [guessed[key], key === "drawnOnly" ? drawnOnly : settings[key]];
-    return rule === undefined || rule === "push" || value === undefined ? [] : [{ key, value, rule }];
+    if (rule === undefined || rule === "push" || value === undefined) return [];
+    const isShare = (key === "calls" || key === "weight") && typeof value === "number";
+    return isShare && followsSetRate(design, stored) ? [] : [{ key, value, rule }];
   });
+}
+
+/** A set rate overrides its connection's share. At a client or router, it also changes those of the other targets. */
+function followsSetRate(design: Design, edge: DesignEdge): boolean {
+  const kind = design.nodes.get(edge.source)?.kind ?? "";
+  const sharing = forwards({ kind, role: roleOf(kind) }) ? callsAt(design, "source", edge.source) : [edge];
+  return sharing.some(({ settings }) => settings?.["ratePerSecond"] !== undefined);
 }
 
 /** Returns the ID of the cache whose misses make this call, unless the caller is that cache. */

@@ -18,6 +18,7 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyProposal } from "./apply-proposal.ts";
+import { rateWarnings } from "./rate-warnings.ts";
 
 type Edit = (design: Design) => CommandResult;
 
@@ -30,7 +31,7 @@ interface Description {
 }
 
 export interface TrafficWarning extends Description {
-  readonly check: TrafficCheck;
+  readonly check: TrafficCheck | "unmet-rate";
   /** A hint describes something that is normal in an unfinished sketch. */
   readonly level: "warning" | "hint";
   readonly nodes: readonly string[];
@@ -73,7 +74,7 @@ export function trafficWarnings(design: Design): readonly TrafficWarning[] {
       fix: "To include the load of writes, add a write journey",
     });
   }
-  return warnings;
+  return [...rateWarnings(design), ...warnings];
 }
 
 /** Returns the `trafficWarnings` of the JSON output. */

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { capitalize } from "#src/core/util/format.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { circuitBreakerSchema } from "./circuit-breaker.ts";
 import type { DesignEdge } from "./document.ts";
@@ -19,8 +20,6 @@ import {
 import { defaultsOf, defined, fieldsOf, published, sparseSetting } from "./setting-builders.ts";
 
 export const maxConcurrentCalls = 100;
-
-const positiveInteger = integerIn({ least: 1 });
 const byDefinition = defined("Definition");
 
 /** The form edits a single number, but a file can also give a value per journey. */
@@ -48,10 +47,7 @@ const conditions = [
   { value: "fallback", title: "As a fallback" },
 ] as const;
 
-const operations = [
-  { value: "read", title: "Read" },
-  { value: "write", title: "Write" },
-] as const;
+const operations = (["read", "write"] as const).map((value) => ({ value, title: capitalize(value) }));
 
 const handshakes = [
   { value: "tcp", title: "TCP: 1 round trip" },
@@ -76,6 +72,13 @@ const settings = {
     help: "Average calls for each request that the caller handles. A value below 1 is the probability of a call. Can vary by journey.",
     unit: "count",
     default: 1,
+    source: byDefinition,
+    group: "Calls",
+  }),
+  ratePerSecond: sparseSetting(nonNegative, {
+    title: "Call rate",
+    help: "Calls per second at peak load, in all journeys together. It scales with the load, and overrides the calls per request and the weight. If empty, those decide the rate.",
+    unit: "per second",
     source: byDefinition,
     group: "Calls",
   }),
@@ -158,7 +161,7 @@ const settings = {
     source: byDefinition,
     group: "Calls",
   }),
-  quorum: sparseSetting(positiveInteger, {
+  quorum: sparseSetting(integerIn({ least: 1 }), {
     title: "Quorum",
     help: "Responses required to complete a group of parallel calls. The remaining calls still run and add load. If empty, all are required.",
     unit: "count",
@@ -220,7 +223,7 @@ const settings = {
     advanced: true,
     group: "Network",
   }),
-  connectionPool: sparseSetting(positiveInteger, {
+  connectionPool: sparseSetting(integerIn({ least: 1 }), {
     title: "Connection pool",
     help: "Maximum concurrent calls per caller instance. A call waits for a connection and occupies it until the target finishes, even if the call is abandoned. Pooled connections stay open, which avoids handshakes. Unlimited if empty.",
     unit: "count",

@@ -47,10 +47,13 @@ export function userSettings(record: Guessable): Settings {
   return filterKeys(settings, (key) => !Object.hasOwn(guessed, key));
 }
 
+/** The settings that say how many calls a connection gets. A rate overrides the other two. */
+export const rateKeys = ["ratePerSecond", "calls", "weight"] as const;
+
 /** Whether the user set how much traffic a connection gets. */
 export function hasUserTraffic(edge: DesignEdge): boolean {
   const entered = userSettings(edge);
-  return ["calls", "weight", "condition", "batch"].some((key) => key in entered);
+  return [...rateKeys, "condition", "batch"].some((key) => key in entered);
 }
 
 /** Returns the values that inference set, including fields such as `kind`. */

@@ -5,8 +5,8 @@ import type { DesignEdge, DesignNode, Journey, Ranges, SettingRange } from "./do
 import { edgeSettingFields, edgeSettingsSchema } from "./edge-settings.ts";
 import type { KindDirectory } from "./kind-directory.ts";
 
-/** Call order isn't a measured quantity, so it can't have an uncertainty range. */
-const structural: ReadonlySet<string> = new Set(["order"]);
+/** These can't have an uncertainty range. Call order isn't a measured quantity, and a rate isn't compiled. */
+const structural: ReadonlySet<string> = new Set(["order", "ratePerSecond"]);
 
 export const edgeNumberSettings: readonly string[] = edgeSettingFields
   .filter(({ input, name }) => (input === "number" || input === "integer") && !structural.has(name))

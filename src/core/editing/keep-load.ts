@@ -16,15 +16,24 @@ export const keepLoad: Command<{ readonly load: number }> = (design, { load }) =
     ...(recordsPerDay && { recordsPerDay: roundToDigits(recordsPerDay * load, 10) }),
   };
   const journeys = mapRecords(design.journeys, (journey) => atLoad(design, journey, load));
-  return succeed({ ...design, requirements, journeys });
+  const edges = mapRecords(design.edges, (edge) => {
+    const rate = edge.settings?.["ratePerSecond"];
+    if (typeof rate !== "number") return edge;
+    return { ...edge, settings: { ...edge.settings, ratePerSecond: rateAtLoad(rate, load) } };
+  });
+  return succeed({ ...design, requirements, journeys, edges });
 };
+
+/** The rates show up in the text. Five digits are readable, and still add up to the total that the user entered. */
+function rateAtLoad(rate: number, load: number): number {
+  return rate * load < 1e4 ? roundToDigits(rate * load, 5) : Math.round(rate * load);
+}
 
 function atLoad(design: Design, journey: Journey, load: number): Journey {
   if (!journeyHasTraffic(design, journey)) return journey;
   if (journey.users !== undefined)
     return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
-  // The rates show up in the text. Five digits are readable, and still add up to the total that the user entered.
-  const scale = (rate: number): number => (rate * load < 1e4 ? roundToDigits(rate * load, 5) : Math.round(rate * load));
+  const scale = (rate: number): number => rateAtLoad(rate, load);
   const { quota, serviceRates } = journey;
   const range = journey.ranges?.ratePerSecond;
   return {

@@ -155,6 +155,8 @@ export const hasExplicitShare = (edge: SketchEdge): boolean => Boolean(explicitS
  */
 export function guess(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
   if (!canGuess(edge, key)) return false;
+  // No scale could give the connection its set rate.
+  if (value === 0 && (key === "calls" || key === "weight") && edge.values.has("ratePerSecond")) return false;
   // A filter would multiply an explicit percentage. A change stream is the exception, because reads change nothing.
   const isFilter = key === "condition" && (value === "read" || value === "write") && rule !== "change-stream";
   if (isFilter && hasExplicitShare(edge)) return false;

@@ -12,6 +12,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
+import { setConnectionRate } from "#src/core/editing/rates/set-connection-rate.ts";
 import { routedSettings } from "#src/core/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -49,6 +50,7 @@ const keySettings: readonly string[] = [
   "mode",
   "condition",
   "calls",
+  "ratePerSecond",
   "timeoutMs",
   "retries",
   "requestBytes",
@@ -118,6 +120,12 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
   );
 }
 
+/** A rate also clears the percentage or count that it replaces. */
+const setCallSetting: typeof setEdgeSetting = (design, args) =>
+  args.key === "ratePerSecond" && typeof args.value === "number"
+    ? setConnectionRate(design, { edgeId: args.id, rate: { perSecond: args.value } })
+    : setEdgeSetting(design, args);
+
 interface CallSettingsProps extends EdgeInspectorProps {
   readonly edgeName: string;
   readonly report: EdgeReport | undefined;
@@ -130,7 +138,9 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
     settingsByJourney.includes(name) && typeof settings[name] === "object";
   const uses = routableUsesOf(design, edge);
   const isRouted = uses.length > 0 && uses.every(({ isListed }) => isListed);
-  const isReplaced = (name: string): boolean => isRouted && routedSettings.includes(name);
+  const hasRate = settings["ratePerSecond"] !== undefined;
+  const isReplaced = (name: string): boolean =>
+    (isRouted && routedSettings.includes(name)) || (hasRate && (name === "calls" || name === "weight"));
   const isListedByJourney = isPerJourney("calls") && !isRouted;
   const form: SettingsForm = {
     fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name) && !isReplaced(name)),
@@ -140,7 +150,7 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
     onChange: (field, value) =>
       run(
         `Set ${inSentence(field.title)} of ${edgeName}`,
-        setEdgeSetting,
+        setCallSetting,
         { id: edge.id, key: field.name, value },
         `${edge.id} ${field.name}`,
       ),

@@ -5,6 +5,7 @@ import { type DesignReadResult, readDesignFile } from "#src/core/design/file/rea
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
@@ -108,12 +109,15 @@ function identifyText(
   const isDesign = isOwnFormat || (file.isFromFolder !== true && hasSketch());
   const worded = (read: DesignReadResult, typed: () => string): DesignReadResult =>
     read.ok && file.keepsWording ? { ...read, value: withWording(emptyDesign(), read.value, typed()) } : read;
+  // An edit by hand leaves a file's scales outdated.
+  const fitted = (read: DesignReadResult): DesignReadResult =>
+    read.ok ? { ...read, value: fitRates(read.value) } : read;
   const open = (): DesignReadResult =>
     (isResult ? rejectLoadTest(name) : null) ??
     (recoveredListStart.test(text) ? rejectRecoveredList() : null) ??
     (hasSketch() ? worded(openDetectedText(name, text), () => withoutProse(text).text) : null) ??
     (isTextSyntax ? worded(openText(name, raw), () => raw) : svgReader.readText?.(name, raw, kinds)) ??
-    (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
+    fitted(isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
   return { ...file, source: { ...file, text }, format, notes, isDesign, isLoadTest: isResult, open };
 }
 

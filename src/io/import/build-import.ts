@@ -8,6 +8,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
@@ -120,12 +121,13 @@ export function buildImport(
     const measured = chooseMeasurements(built, start, rows);
     design = applyMeasurements(design, measured, isMeasured && !hasRates, rows);
   }
-  if (!listsCalls && !graph.isExport) design = markGuessedFlow(design, start, links, isDrawing);
+  if (!listsCalls && !graph.isExport) design = markGuessedFlow(design, start, links, components, isDrawing);
   for (const text of choices.statements ?? []) {
     const answered = withAnswer(design, text);
     if (answered === null) rows.warn({ message: `An answer no longer fits the design, so it's ignored: ${text}` });
     design = answered ?? design;
   }
+  design = fitRates(design);
   const coverage = checkCoverage(design, added, rows);
   const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
   const collapseGroups = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));

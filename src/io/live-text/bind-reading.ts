@@ -1,8 +1,9 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { itemTables } from "#src/core/design/removed/removed-items.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
+import { groupBy, indexById, keyBy, mapValues } from "#src/core/util/collections.ts";
 import { fromFacts, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { isPlainRate } from "./explicit-facts.ts";
@@ -129,15 +130,19 @@ export function bindReading(
       nodes: bind(own.nodes, ({ id }) => ({ id: nodes(id) })),
       edges: bind(own.edges, (edge) => ({ id: edges(edge.id), ...endsOf(edge) })),
       views: bind(own.views, (view) => ({ id: views(view.id), ...contentsOf(view) })),
-      journeys: bind(own.journeys, ({ id, route }) => ({
-        id: journeys(id),
-        ...(route && {
-          route: route.map(({ caller, calls }) => ({
-            caller: nodes(caller),
-            calls: calls.map((call) => ({ ...withReferences(call), edge: edges(call.edge) })),
-          })),
+      // The scales refer to the edge IDs of the text, and are derived again after an edit.
+      journeys: bind(
+        mapValues(own.journeys, (journey): Journey => omit(journey, "routingScales")),
+        ({ id, route }) => ({
+          id: journeys(id),
+          ...(route && {
+            route: route.map(({ caller, calls }) => ({
+              caller: nodes(caller),
+              calls: calls.map((call) => ({ ...withReferences(call), edge: edges(call.edge) })),
+            })),
+          }),
         }),
-      })),
+      ),
     },
     mentions: [...mentions.values()],
     links: reading.links.map(({ edge, arrow, from, to }) => ({

@@ -2,7 +2,7 @@ import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { explicitFacts, type FactTable } from "./explicit-facts.ts";
+import { explicitFacts, type FactTable, serviceRatesOf } from "./explicit-facts.ts";
 import { sliceOf } from "./text-patches.ts";
 import type { Link, NodeMention, Reading } from "./text-view.ts";
 import { writeName } from "./write-lines.ts";
@@ -47,7 +47,10 @@ export function onlyIn(first: Design, second: Design, table: FactTable): readonl
 /** Lists the IDs of the records that differ in anything that the text shows, other than names and order. */
 export function findDifferences(written: Design, wanted: Design): readonly string[] {
   const moved = [...wanted.nodes].flatMap(([id, { parent }]) => (written.nodes.get(id)?.parent === parent ? [] : id));
+  const [own, rates] = [serviceRatesOf(written), serviceRatesOf(wanted)];
+  const rated = [...own, ...rates].filter(([key]) => own.get(key)?.perSecond !== rates.get(key)?.perSecond);
   return moved.concat(
+    unique(rated.map(([, { source }]) => source)),
     factTables.flatMap((table) => [
       ...findMismatches(written, wanted, table).keys(),
       ...onlyIn(written, wanted, table),

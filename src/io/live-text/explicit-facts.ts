@@ -1,13 +1,15 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { type Guessable, isExplicitlyDisplayOnly, isGuessed, singleRateRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { joinsPrevious, type RouteEntry } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { getOrCreate, groupBy, mapValues, sumBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, keyBy, mapValues, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { type Facts, guessKeyOf, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
+import { clientJourneyOf } from "../text-syntax/facts/service-rates.ts";
 import { decodeLineBreaks } from "../text-syntax/quoted-text.ts";
 
 export type FactTable = "nodes" | "edges" | "journeys" | "design";
@@ -28,9 +30,10 @@ export function explicitFacts(design: Design): ExplicitFacts {
     const nodes = mapValues(design.nodes, (node) => pickFacts(node, /\.|^(?:kind|product|monthlyCost)$/));
     // The syntax has no connection from a component to itself.
     const writable = new Map([...design.edges].filter(([, { source, target }]) => source !== target));
-    const journeys = mapValues(design.journeys, (journey) => journeyFacts(journey, writable));
+    const journeys = mapValues(design.journeys, (journey) => journeyFacts(withoutRateLines(design, journey), writable));
     const names = mapValues(journeys, (facts) => String(facts.get("name")));
-    for (const [source, all] of groupBy([...design.journeys.values()].filter(isPlainRate), ({ source }) => source)) {
+    const plain = [...design.journeys.values()].filter((journey) => isPlainRate(withoutRateLines(design, journey)));
+    for (const [source, all] of groupBy(plain, ({ source }) => source)) {
       // A block with a rate would state a guessed mix, so a routed journey stays part of its total.
       const isMix = all.length === 2 && all.every((each) => isShareOfTotal(design, each));
       const own = all.filter(({ route }) => isMix || !route);
@@ -49,6 +52,36 @@ export function explicitFacts(design: Design): ExplicitFacts {
     const edges = mapValues(writable, (edge) => edgeFacts(design, edge, journeyNames));
     return { nodes, edges, journeys, journeyNames, design: new Map([["", pickFacts(design, /\.(?!own$)/)]]) };
   });
+}
+
+/** A rate that has a statement of its own, such as "shoppers writes 40/s to order service". */
+interface ServiceRate {
+  readonly source: string;
+  readonly operation: "read" | "write";
+  readonly service: string;
+  readonly perSecond: number;
+}
+
+export function serviceRateKey({ source, operation, service }: Omit<ServiceRate, "perSecond">): string {
+  return `${source} ${operation} ${service}`;
+}
+
+export function serviceRatesOf(design: Design): ReadonlyMap<string, ServiceRate> {
+  const journeys = [...design.journeys.values()].filter((journey) => hasRateLines(design, journey));
+  const rates = journeys.flatMap(({ source, operation = "read", serviceRates = {} }) =>
+    Object.entries(serviceRates).map(([service, perSecond]) => ({ source, operation, service, perSecond })),
+  );
+  return keyBy(rates, serviceRateKey);
+}
+
+/** A journey with a name of its own has its service rates in its header instead. */
+function hasRateLines(design: Design, journey: Journey): boolean {
+  const { source, operation = "read", serviceRates } = journey;
+  return serviceRates !== undefined && clientJourneyOf(design, source, operation) === journey;
+}
+
+function withoutRateLines(design: Design, journey: Journey): Journey {
+  return hasRateLines(design, journey) ? omit(journey, "serviceRates") : journey;
 }
 
 export function roleAt({ nodes }: Design, id: string): ReturnType<typeof roleOf> {
@@ -97,7 +130,7 @@ function journeyFacts({ id, name, route = [], arrivals, ...journey }: Journey, e
       )
       .sort((first, second) => (first.caller < second.caller ? -1 : 1)),
   };
-  return pickFacts(shown, /^(?!guessed|numbered|imported|measurements)/);
+  return pickFacts(shown, /^(?!guessed|numbered|imported|measurements|routingScales)/);
 }
 
 /** Numbers a caller's parallel groups from 1, and removes the groups that have one call. */

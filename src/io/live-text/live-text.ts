@@ -4,6 +4,7 @@ import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { type ItemRef, noRemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { definedFields, getOrCreate, idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { checkTextSize } from "../text-syntax/check-text-size.ts";
 import { formatTextError } from "../text-syntax/plan-text.ts";
@@ -63,7 +64,7 @@ export function editText(base: Design, typed: string, options: TextEditOptions =
   const isSketch = after.parsed.declarations === undefined;
   const rewound = isSketch ? rewindSideEffects(base, merged.value, isLineEdit, recentEdits) : merged.value;
   const complete = isLiteral && isSketch ? restoreRenamed(restored, rewound, removed.renamed ?? []) : rewound;
-  const edited = pruneViews({ ...complete, views: mergeViews(restored, before, after, openView) });
+  const edited = pruneViews({ ...fitRates(complete), views: mergeViews(restored, before, after, openView) });
   const patches = isLiteral ? [] : viewPatches(compareText(after, edited));
   const stored = applyPatches(after.text, patches).split("\n");
   const isNamedByText = base.name === defaultDesignName || base.name === titleIn(before.text);

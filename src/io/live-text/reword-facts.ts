@@ -75,6 +75,8 @@ function* candidatesFor(typed: string, wrong: readonly Mismatch[]): Generator<Pa
     // Scaling a number keeps its unit.
     for (const number of find(new RegExp(digits, "g"))) {
       const scaled = roundToDigits((toDecimal(number.text) * Number(wanted)) / Number(written), 12);
+      // A count reads better as "x3" than as "300%".
+      if (scaled > 100 && typed.charAt(number.to) === "%") continue;
       if (scaled >= 1 && String(scaled).length <= maxDigits) yield { ...number, text: String(scaled) };
     }
   }

@@ -17,6 +17,7 @@ import {
   restateNodes,
   stripValues,
 } from "./restate-facts.ts";
+import { addServiceRates, correctServiceRates } from "./restate-service-rates.ts";
 import { rewordFacts } from "./reword-facts.ts";
 import { viewPatches } from "./sync-views.ts";
 import { applyPatches, insert, type Patch, remove, sliceOf } from "./text-patches.ts";
@@ -104,6 +105,7 @@ function repair(start: Comparison): Comparison {
     // A deleted member is recognized only while another line still has it.
     (comparison) => (comparison.parsed.views ? viewPatches(comparison) : []),
     addIds,
+    correctServiceRates,
     removeExtras,
     removeExtras,
     addNodes,
@@ -115,6 +117,7 @@ function repair(start: Comparison): Comparison {
     restateNodes,
     restateEdges,
     restateJourneys,
+    addServiceRates,
     viewPatches,
     // A guessed type depends on everything else, so it's written only if nothing else changed.
     (comparison) => (seen.has(comparison.text) ? restateNodes(comparison, true) : []),

@@ -115,7 +115,7 @@ export function writeNodeFacts(
   return isClear ? { bare, listed } : { bare: [], listed: [...listed, ...bare] };
 }
 
-function writeRate(design: Design, perSecond: number, precision: number): string {
+export function writeRate(design: Design, perSecond: number, precision: number): string {
   const isShort = perSecond % 1000 !== 0 && /^[\d.]{1,6}$/.test(String(perSecond));
   return isShort ? `${perSecond}/s` : formatRate({ ...design, journeys: new Map() }, perSecond, precision);
 }
@@ -147,12 +147,16 @@ function readOptions(items: readonly string[]): Facts {
   );
 }
 
-/** @param allowsPercentage false if a percentage could be read as a routing weight */
-function writeOptions(design: Design, facts: Facts, allowsPercentage: boolean): readonly string[] {
-  const named = mapReferences(facts, (table, id) => {
+function withNames(design: Design, facts: Facts): Facts {
+  return mapReferences(facts, (table, id) => {
     if (table === "journeys") return explicitFacts(design).journeyNames.get(id);
     return writeName(design, id).endsWith(`"@${id}`) ? `@${id}` : nodeName(design, id);
   });
+}
+
+/** @param allowsPercentage false if a percentage could be read as a routing weight */
+function writeOptions(design: Design, facts: Facts, allowsPercentage: boolean): readonly string[] {
+  const named = withNames(design, facts);
   const items = writeItems(named, callFields, readOptions);
   const calls = String(named.get("settings.calls"));
   if (/^0(?:\.\d{1,9})?$/.test(calls))
@@ -209,7 +213,7 @@ export function writeJourney(design: Design, id: string, nameOf: (nodeId: string
   const { name = "", source = "", route = [] }: Partial<Journey> = fromFacts(facts);
   facts.delete("source");
   const fields = fieldsOf("journeys");
-  const items = [...facts]
+  const items = [...withNames(design, facts)]
     .filter(([path]) => fields.some((field) => field.name === path))
     .map(([path, value]) => {
       if (path === "ratePerSecond") return writeRate(design, Number(value), 17);

@@ -148,10 +148,12 @@ export function connectHops(hops: readonly Hop[], draft: Draft, planner: EdgePla
       planner.setFlow(edge.id, { settings: {}, fields }, at);
       const name = `The connection from ${nodeName(draft.design, source)} to ${nodeName(draft.design, edge.target)}`;
       for (const [key, value] of settings) {
-        if (key === "mode" && !isDirect && userSettings(edge)[key] !== value) {
+        const isRate = key === "ratePerSecond";
+        if ((key === "mode" || isRate) && !isDirect && userSettings(edge)[key] !== value) {
           warn({
             at,
-            text: `${name} is shared with other calls, so its mode isn't changed. Set it outside the block.`,
+            text: `${name} is shared with other calls, so its ${isRate ? "rate" : key} isn't changed. Set it outside the block.`,
+            ...(isRate && { losesRate: true }),
           });
           continue;
         }

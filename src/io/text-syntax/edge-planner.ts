@@ -4,20 +4,22 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { configureReplica } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsSchema, maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
-import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
+import { confirmGuesses, isExplicitlyDisplayOnly, rateKeys, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { adjustEdgeRanges } from "#src/core/design/ranges.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { isAsyncIfDashed, labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { appendTo, lookUpAll } from "#src/core/util/collections.ts";
+import { findWeightedEdges, sharesToReweigh } from "#src/core/inference/weighted-edges.ts";
+import { appendTo, filterKeys, lookUpAll } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { referringFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
-import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
+import { canReplicate } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
 import type { CallOptions, ParsedArrow, ParsedEndpoint, TextRange, Warn } from "./parsed-text.ts";
 
@@ -43,6 +45,8 @@ export class EdgePlanner {
   /** The call conditions, such as "on write", that this text set, by edge ID. */
   readonly #conditions = new Map<string, JsonValue>();
   readonly #fractions = new Map<string, Readonly<{ at: TextRange; fraction: number; calls: number | undefined }>>();
+  /** The edge ID and key of each rate, percentage, or count that this text set. */
+  readonly #typedRates = new Set<string>();
   readonly #dashed = new Set<string>();
   /** The arrows that say "in parallel", by edge ID. */
   readonly #parallel = new Map<string, TextRange>();
@@ -158,18 +162,33 @@ export class EdgePlanner {
       [...this.#fractions.keys()].filter((id) => weighted.has(id)).map((id) => edges.get(id)?.source),
     );
     const wasWeighted = findWeightedEdges(before);
-    for (const { id, source } of before.edges.values()) {
-      const edge = edges.get(id);
-      if (edge?.guessed === undefined || !routers.has(source) || !weighted.has(id) || wasWeighted.has(id)) continue;
-      const { calls, weight } = userSettings(edge);
-      if (typeof calls !== "number" || calls >= 1 || weight !== undefined) continue;
-      const { calls: _calls, ...settings } = edge.settings ?? {};
-      edges.set(id, { ...edge, settings });
-      this.#set(id, { weight: calls });
+    const earlier = [...edges.values()].filter(({ id }) => before.edges.has(id) && !wasWeighted.has(id));
+    for (const { edge, share } of sharesToReweigh(earlier, routers, weighted)) {
+      edges.set(edge.id, { ...edge, settings: omit(edge.settings ?? {}, "calls") });
+      this.#set(edge.id, { weight: share });
     }
   }
 
+  /** A rate replaces the percentage or count that a connection had before this text, and the other way around. */
+  #clearReplaced(id: string, values: Settings): void {
+    const typed = rateKeys.filter((key) => typeof values[key] === "number");
+    for (const key of typed) this.#typedRates.add(`${id} ${key}`);
+    const edge = this.#draft.edges.get(id);
+    if (edge === undefined || typed.length === 0) return;
+    const entered = userSettings(edge);
+    const replaced: readonly string[] = rateKeys.filter(
+      (key) =>
+        typed.includes("ratePerSecond") !== (key === "ratePerSecond") &&
+        typeof entered[key] === "number" &&
+        !this.#typedRates.has(`${id} ${key}`),
+    );
+    if (replaced.length === 0) return;
+    const settings = filterKeys(edge.settings ?? {}, (key) => !replaced.includes(key));
+    this.#draft.edges.set(id, adjustEdgeRanges({ ...edge, settings }));
+  }
+
   #set(id: string, values: Settings): DesignEdge | undefined {
+    this.#clearReplaced(id, values);
     const edge = this.#draft.edges.get(id);
     const userValues = edge === undefined ? {} : userSettings(edge);
     if (edge === undefined || Object.entries(values).every(([key, value]) => sameJson(userValues[key], value)))

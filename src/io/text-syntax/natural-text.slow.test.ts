@@ -191,7 +191,7 @@ describe("natural text", () => {
     ["kafka 7 days", "no unlabeled duration"],
     ["loader (every 5 min) -> s3; kafka -> loader", "The schedule is ignored"],
     ["api x2; api x3", "replaces an earlier one"],
-    ["users -> api: 100 rps", "only a label"],
+    ["users -> api: 100 rps per user", "only a label"],
   ])("warns that %j sets nothing", (text, warning) => {
     expect(applyTextSyntax(text).warnings).toEqual([expect.stringContaining(warning)]);
   });

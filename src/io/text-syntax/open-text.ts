@@ -8,6 +8,7 @@ import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts
 import { limits } from "#src/core/design/limits.ts";
 import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
@@ -59,7 +60,7 @@ function applyText(design: Design, parsed: ParsedText, text: string, isWholeDesi
   if (!outcome.ok) return fail([outcome.problem]);
   return {
     ...outcome,
-    value: withGuesses(plan.stored ?? design, outcome.value),
+    value: fitRates(withGuesses(plan.stored ?? design, outcome.value)),
     notes: plan.warnings.map((warning) => toDocumentWarning(warning, text)),
   };
 }

@@ -17,7 +17,7 @@ const keyword = String.raw`(${blanks})journey(?=[\s:]):?${blanks}`;
 const quotedName = String.raw`(?:"[^"\r\n]{0,400}"){1,200}|“[^”\r\n]{0,400}”`;
 /** As in "GET /orders/{id}". */
 const pathParameter = String.raw`\/\{\w{1,40}\}`;
-const json = String.raw`(?<=\w: )(?:\{(?="\w+": ?["\d[tf-])[^{}\n]{0,8000}\}|\[[^[\]\n]{0,8000}\])`;
+const json = String.raw`(?<=\w: )(?:\{(?="\w+": ?["\d[tf-]|(?<=rates: \{)")[^{}\n]{0,8000}\}|\[[^[\]\n]{0,8000}\])`;
 const headerText = String.raw`(?:${pathParameter}|${json}|(?!${json}|[-~]>)[^{};\r\n]){0,400}`;
 
 /** The opening brace can be on the next line. */

@@ -15,7 +15,7 @@ import { conjunction, matchVerb } from "./verbs.ts";
 
 export type ParsedNodeFields = Omit<ParsedNode, "parentIndex" | "isGroup">;
 
-interface NodeParseResult {
+export interface NodeParseResult {
   readonly component: ParsedNodeFields;
   /** The numeric values after the name, such as "x4". They're also merged into `component`. */
   readonly amounts: Amounts;

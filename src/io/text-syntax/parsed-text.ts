@@ -124,7 +124,10 @@ export interface ParsedNode extends Amounts {
    * Set for a component of a Mermaid chart, whose type the import has already decided. It's distinct from all others in
    * the text, even those with the same name.
    */
-  readonly imported?: Pick<DesignNode, "kind" | "product" | "settings" | "reason" | "guessed" | "from">;
+  readonly imported?: Pick<
+    DesignNode,
+    "kind" | "product" | "settings" | "description" | "size" | "reason" | "guessed" | "from"
+  >;
   /** Another name that matches an existing component, such as "Load balancer" for "lb". */
   readonly alias?: string;
   /** If an existing component has this ID, it matches regardless of its name. */
@@ -197,6 +200,14 @@ export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecon
   readonly exactCallers: readonly number[];
 }
 
+/** A statement such as "shoppers writes 40/s to order service". */
+export interface ParsedServiceRate extends Pick<ParsedRate, "operation" | "perSecond"> {
+  readonly at: TextRange;
+  readonly rateAt: TextRange;
+  /** The client's index in `nodes`. The service is the next one. */
+  readonly clientIndex: number;
+}
+
 export interface ViewMember {
   readonly at: TextRange;
   readonly name: string;
@@ -255,6 +266,7 @@ export interface ParsedText {
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
   readonly views?: readonly ParsedView[];
+  readonly serviceRates?: readonly ParsedServiceRate[];
   /** The blocks that were read as groups only because they introduce a component. */
   readonly viewLikeGroups?: readonly ParsedView[];
   /** Set if the text was too large to parse. */

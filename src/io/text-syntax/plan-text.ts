@@ -15,6 +15,7 @@ import { Draft } from "./design-draft.ts";
 import { planDesignFacts, withPeakRates } from "./facts/design-facts.ts";
 import { markUnreadRates } from "./facts/mark-unread-rates.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
+import { planServiceRates } from "./facts/service-rates.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextError, TextRange, Warn } from "./parsed-text.ts";
@@ -114,6 +115,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   const journeys = parsed.addSequence?.(draft, ids, warn) ?? blocks.journeys;
   planExactFacts(parsed.nodes, ids, draft, warn);
   routeChains(parsed, ids, draft);
+  planServiceRates(parsed, ids, draft, warn);
   planVolumes(draft, warn);
   markUnreadRates(parsed, ids, lostRates, draft);
 

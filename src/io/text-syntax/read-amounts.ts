@@ -64,7 +64,7 @@ const writtenItems = "(?:message|msg|event|job|order|upload|span|sample|record|l
 const operation = "(reads?|writes?)";
 /** In "80% reads 5k/s", the rate is a total. A percentage above 90 is a client's availability SLO. */
 const notAfterShare = String.raw`(?<!(?:^|\s)(?:[1-8]?\d|90)%\s)`;
-const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:(\s(?:at\s)?peak)|\s(?:avg|(?:on\s)?average))?`;
+export const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:(\s(?:at\s)?peak)|\s(?:avg|(?:on\s)?average))?`;
 
 /** In "5k/s growing to 20k/s", the second rate doesn't add to the first. */
 const otherLevel = /\d.*(?:\/\w+|ps)\s(?:.*\s)?(?:to|or|was|(?:burst|spike)s?(?:\sof)?)$/i;

@@ -1,11 +1,13 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { findPercentage } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
-import type { Amounts, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
-import { extractOptions, otherMeasure, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
+import type { Amounts, ArrowMeaning, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
+import { extractOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
+import { rateLimit } from "./phrases/call-phrases.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
@@ -18,25 +20,38 @@ export interface ParsedLabel {
   readonly end: Pick<ParsedEndpoint, "label" | "isLiteral" | "flow">;
   /** The parsed quantities if the label contains nothing else, as in "95% hit rate". Otherwise null. */
   readonly amounts: Amounts | null;
+  readonly isOnConnection: boolean;
   /** The warnings that apply if the label is on a connection. */
   readonly warnings: readonly ParseWarning[];
 }
 
+interface LabelContext {
+  /** The bracket that ends the enclosing list, if any. */
+  readonly listEnd: string | undefined;
+  /** The meaning of the arrow before the component, or null if there's none. */
+  readonly arrow: ArrowMeaning | null;
+}
+
+const hasRate = (flow: CallOptions | null): boolean => flow?.settings["ratePerSecond"] !== undefined;
+
 /** Consumes call options, a label, or both: `on write`, `charge`, `charge: on write`, or `"charge" on write`. */
-export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLabel {
+export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
   const { text } = cursor;
+  const { listEnd, arrow } = context;
+  const precedesArrow = (): boolean => /[<←]/.test(text.charAt(cursor.offset));
   skipBlanks(cursor);
   const from = cursor.offset;
   const warnings: ParseWarning[] = [];
   const field = takeField(cursor, null);
   if (field !== null) {
-    const flow = takeMoreOptions(cursor, field, listEnd, warnings) ?? field;
+    const flow = takeMoreOptions(cursor, field, context, warnings) ?? field;
     const options = text.slice(from, cursor.offset).trimEnd();
     return {
       at: { from, to: from + options.length },
       text: options,
       end: { flow },
       amounts: null,
+      isOnConnection: arrow !== null || precedesArrow(),
       warnings,
     };
   }
@@ -47,34 +62,39 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
   const typed = parseCallOptions(text.slice(flowStart, cursor.offset));
   const words = typed === null ? unquoted : text.slice(start, Math.max(start, flowStart - 1)).trimEnd();
   const isVerbatim = inQuotes !== null || words.includes("\\");
-  const split = words.includes("\\") ? { label: words, flow: typed } : extractOptions(words, typed);
+  const extracted = words.includes("\\") ? { label: words, flow: typed } : extractOptions(words, typed);
+  // A limit isn't traffic, and a display-only connection has none.
+  const isRateLabel = hasRate(extracted.flow) && (arrow === "shows" || rateLimit.test(words));
+  const split = isRateLabel ? { label: unquoted, flow: null } : extracted;
   const { amounts, rest } = readAmounts(unquoted, true);
   const isAmounts = inQuotes === null && rest === 0;
   // In "users: 1k/s, 99.9%", the text after the comma is another amount.
-  const hasMoreAmounts = isAmounts && typed === null && (amounts.rates || amounts.readFraction === undefined);
-  const flow = hasMoreAmounts ? split.flow : takeMoreOptions(cursor, split.flow, listEnd, warnings);
+  const hasMoreAmounts =
+    isAmounts && typed === null && !hasRate(split.flow) && (amounts.rates || amounts.readFraction === undefined);
+  const flow = hasMoreAmounts ? split.flow : takeMoreOptions(cursor, split.flow, context, warnings);
   const afterQuotes = split.flow === typed ? words : ` ${split.label}`.trimEnd();
   const label =
     inQuotes === null ? decodeLineBreaks(split.label.replace(escaped, "$1$2")).trim() : inQuotes + afterQuotes;
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
+  const isOnConnection = arrow !== null || precedesArrow();
   return {
     at,
+    isOnConnection,
     text: isVerbatim ? joinNonEmpty([label, flow?.text ?? ""], ": ") : text.slice(from, at.to),
     end: {
       ...(label !== "" && { label, ...(inQuotes !== null && { isLiteral: true }) }),
       ...(flow !== null && { flow }),
     },
     amounts: isAmounts ? amounts : null,
-    warnings: isVerbatim ? warnings : [...warnAboutLabel(label, at), ...warnings],
+    warnings: isVerbatim ? warnings : [...warnAboutLabel(isOnConnection ? label : unquoted, at), ...warnings],
   };
 }
 
 /** Warns about text in a label that looks like a value, but sets nothing. */
 function warnAboutLabel(label: string, at: TextRange): readonly ParseWarning[] {
-  // A limit isn't traffic.
-  const rate = /limit|quota|throttl/i.test(label) ? undefined : findRate(label);
+  const rate = rateLimit.test(label) ? undefined : findRate(label);
   if (rate !== undefined) {
-    const advice = "Use a percentage here, write the rate after a client's name, or put the label in quotes.";
+    const advice = "Write a connection's rate as in “api -> db: 40/s”, or put the label in quotes.";
     return [{ at, text: `“${rate}” is only a label, and sets no traffic. ${advice}`, losesRate: true }];
   }
   const counts = readsAndWrites.exec(label);
@@ -186,7 +206,7 @@ function takeOptions(
 function takeMoreOptions(
   cursor: Cursor,
   first: CallOptions | null,
-  listEnd: string | undefined,
+  { listEnd, arrow }: LabelContext,
   warnings: ParseWarning[],
 ): CallOptions | null {
   let flow = first;
@@ -194,7 +214,8 @@ function takeMoreOptions(
     const { offset } = cursor;
     cursor.offset += 1;
     const longer = takeField(cursor, flow) ?? takeOptions(cursor, flow, listEnd, warnings);
-    if (longer === null) {
+    // Without a call, a rate is the component's, as in "users: 1k/s, 99.9%".
+    if (longer === null || (hasRate(longer) && (arrow === null || arrow === "shows"))) {
       cursor.offset = offset;
       break;
     }

@@ -1,4 +1,4 @@
-import type { ParsedArrow, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { ArrowMeaning, ParsedArrow, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
 import type { ParsedLabel } from "./read-label.ts";
 
 export type ArrowToken = Pick<ParsedArrow, "at" | "meaning" | "label"> & {
@@ -54,8 +54,9 @@ export class Chain {
     return this.#arrowToken?.meaning === "shows" ? warnings.filter(({ losesRate }) => !losesRate) : warnings;
   }
 
-  get hasArrow(): boolean {
-    return this.#arrowToken !== null;
+  /** The meaning of the pending arrow, or null if there's none. */
+  get arrow(): ArrowMeaning | null {
+    return this.#arrowToken?.meaning ?? null;
   }
 
   /** Ends the current list of components at the next arrow, or at the end of the statement if `next` is null. */

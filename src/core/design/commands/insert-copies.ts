@@ -12,7 +12,13 @@ import { limits } from "../limits.ts";
 import { numberDuplicateNames } from "../names.ts";
 import { anchorIdOf } from "../queries.ts";
 import { applyIfValid, checkContainer, put, rejectUnknownId, withField } from "./command-result.ts";
-import { pasteEntitiesAndEndpoints, pasteRoutes, withJourneySettings, withScenarios } from "./paste-references.ts";
+import {
+  pasteEntitiesAndEndpoints,
+  pasteRoutes,
+  withJourneySettings,
+  withPastedRates,
+  withScenarios,
+} from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
 type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
@@ -91,7 +97,7 @@ function insertCopies(
   for (const journey of sourceJourneys) {
     const id = reserveId(journey.id);
     newJourneyIds.set(journey.id, id);
-    journeys = put(journeys, { ...journey, id, source: mapId(journey.source) });
+    journeys = put(journeys, { ...withPastedRates(design, journey, newIds), id, source: mapId(journey.source) });
   }
   const nodes = new Map(design.nodes);
   const edges = withJourneySettings(design.edges, source.journeyEdges ?? [], newJourneyIds);

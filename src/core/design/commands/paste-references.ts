@@ -1,15 +1,15 @@
-import { maxOf } from "#src/core/util/collections.ts";
+import { maxOf, nonEmpty } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { Design, DesignEdge, JsonValue, Scenario, Table } from "../document.ts";
+import type { Design, DesignEdge, Journey, JsonValue, Scenario, Table } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import type { ValidationErrorList } from "../file/validation-error.ts";
 import type { Fragment } from "../fragment.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { limits } from "../limits.ts";
 import { endpointName } from "../names.ts";
-import { clearBrokenLinks } from "../optional-links.ts";
+import { clearBrokenLinks, journeyKeyedFields } from "../optional-links.ts";
 import { withListedCalls, withoutBrokenCalls } from "../route.ts";
-import { omit } from "./command-result.ts";
+import { omit, withField } from "./command-result.ts";
 import { addDeletedTargets } from "./deleted-targets.ts";
 
 interface PastedIds {
@@ -94,6 +94,16 @@ export function pasteRoutes(design: Design, fragment: Fragment, ids: PastedIds):
     journeys.set(journey.id, journey);
   }
   return copied.length + existing.length === 0 ? design : withoutBrokenCalls({ ...design, journeys });
+}
+
+/** Moves a pasted journey's rates to the copies of their services. A service that wasn't copied must be in the design. */
+export function withPastedRates(design: Design, journey: Journey, copies: PastedIds["nodes"]): Journey {
+  return journeyKeyedFields.reduce((pasted, { key, target }) => {
+    const entries = Object.entries(journey[key] ?? {}).flatMap(([id, amount]) =>
+      copies.has(id) || design[target].has(id) ? [[copies.get(id) ?? id, amount] as const] : [],
+    );
+    return withField(pasted, key, nonEmpty(Object.fromEntries(entries)));
+  }, journey);
 }
 
 /** Returns a field that refers to the target's copy, or no field if the target wasn't copied. */

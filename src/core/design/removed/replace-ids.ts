@@ -1,6 +1,7 @@
 import { indexById } from "#src/core/util/collections.ts";
 import type { Design, Table, TableName } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
+import { journeyKeyedFields } from "../optional-links.ts";
 import { forEachTable } from "../queries.ts";
 
 /** The fields that refer to a table's records. A nested "id" is in a view's layout. */
@@ -23,7 +24,10 @@ export function replaceIds(design: Design, table: TableName, newIds: ReadonlyMap
   function replaceIn(value: unknown, key: string): unknown {
     if (typeof value === "string") return keys.includes(key) ? replace(value) : value;
     if (Array.isArray(value)) return value.map((entry) => replaceIn(entry, key));
-    return isPlainRecord(value) ? replaceInFields(value) : value;
+    if (!isPlainRecord(value)) return value;
+    const isKeyedById = journeyKeyedFields.some((field) => field.key === key && field.target === table);
+    if (!isKeyedById) return replaceInFields(value);
+    return Object.fromEntries(Object.entries(value).map(([id, amount]) => [replace(id), amount]));
   }
 
   function replaceInFields(record: object): object {

@@ -1,6 +1,7 @@
 import { mapRecords, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
+import { ratedEdgesOf } from "#src/core/paths/connection-rates.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
@@ -31,5 +32,6 @@ export function clearReplacedRates(before: Design, after: Design, typed?: Design
 /** Rounded, because inference can split the same total in another way. */
 function trafficFrom(design: Design, id: string): number {
   const total = sumBy(journeysFrom(design, id), ({ ratePerSecond, users }) => ratePerSecond ?? users ?? 0);
-  return roundToDigits(total, 9);
+  const rated = ratedEdgesOf(design).filter(({ edge }) => edge.source === id);
+  return roundToDigits(total + sumBy(rated, ({ perSecond }) => perSecond), 9);
 }

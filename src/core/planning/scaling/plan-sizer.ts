@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { assumedMachineOf, autoSizeRule, confirmGuesses } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
+import { withFollowingRates } from "#src/core/paths/connection-rates.ts";
 import { standbyFor } from "#src/core/remedies/add-instances.ts";
 import { accessEdges, hasTopology } from "#src/core/remedies/data-access.ts";
 import { updateNode } from "#src/core/remedies/graph-edits.ts";
@@ -64,7 +65,7 @@ export function withAssumedWrites(variant: Variant): Design {
 
 /** Places the added components, and keeps inference from changing a planned design. */
 export function finishDesign(given: Design, planned: Design): Design {
-  return planned === given ? given : pinGuesses(placeAddedNodes(given, planned));
+  return planned === given ? given : pinGuesses(placeAddedNodes(given, withFollowingRates(given, planned)));
 }
 
 /** Writes the counts and machines that the analysis chose for a trial's load into its design. */

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
@@ -7,7 +8,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import { parseCallOptions } from "../../text-syntax/phrases/call-options.ts";
 import type { Chart, ChartNode } from "./chart.ts";
-import { parseLabel } from "./label.ts";
+import { parseLabel, parseLabelLines } from "./label.ts";
 
 /** The IDs of the component types, by title. */
 export const kindsByTitle: ReadonlyMap<string, string> = new Map(
@@ -16,11 +17,19 @@ export const kindsByTitle: ReadonlyMap<string, string> = new Map(
 
 export const splitClauses = (details: string): readonly string[] => details.split(/, |(?<=\D) × /);
 
-/** Splits a Mermaid label that Plimsoll exported into the name and the clauses of its small text. */
-export function splitExportedLabel(label: string): { readonly name: string; readonly clauses: readonly string[] } {
-  const [name = "", small = ""] = label.split("<small>");
+interface ExportedLabel {
+  readonly name: string;
+  readonly subtitle: string;
+  readonly clauses: readonly string[];
+}
+
+/** Splits a Mermaid label that Plimsoll exported into the name, the lines below it, and the clauses of its small text. */
+export function splitExportedLabel(label: string): ExportedLabel {
+  const [text = "", small = ""] = label.split("<small>");
+  const [name = "", ...below] = text.split("<br>");
   return {
     name: parseLabel(name),
+    subtitle: below.flatMap(parseLabelLines).join("\n"),
     clauses: splitClauses(parseLabel(small)),
   };
 }
@@ -115,7 +124,8 @@ function readCondition(clause: string): Settings {
   const options = clause
     .replace(/^batched ×/, "batch ")
     .replace(/^([\d,.]{1,12}) per request$/, (_, count: string) => `x${count.replaceAll(",", "")}`);
-  return parseCallOptions(options)?.settings ?? {};
+  // An exported rate is a result, and not a setting.
+  return omit(parseCallOptions(options)?.settings ?? {}, "ratePerSecond");
 }
 
 /**

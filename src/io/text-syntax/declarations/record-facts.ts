@@ -82,7 +82,9 @@ const ownFields: Readonly<Record<Subject, readonly PairField[]>> = {
     field("ratePerSecond", "rate", "per second"),
     field("thinkTimeMs", "think time", "ms"),
     field("availabilityTarget", "availability", "ratio"),
-    ...["users", "latencyTargets", "arrivals", "quota", "keywords", "measurements"].map((name) => field(name)),
+    ...["users", "latencyTargets", "arrivals", "quota", "serviceRates", "keywords", "measurements"].map((name) =>
+      field(name),
+    ),
     ...["consistency", "priority", "id"].map((name) => text(name)),
   ],
   calls: [
@@ -146,12 +148,14 @@ export function readFact(item: string, fields: readonly PairField[]): readonly [
     fields.find(({ title }) => title.toLowerCase() === key.toLowerCase()) ?? named(key) ?? findField(fields, key);
   const [, key, value] = /^([^":]+): (.+)$/s.exec(item) ?? [];
   if (key !== undefined) return read(/^settings\.\w+$/.test(key) ? field(key) : titled(key), value);
-  if (named("ratePerSecond") !== undefined) {
+  const ratePath = named("ratePerSecond")?.name;
+  if (ratePath !== undefined) {
     const { amounts, rest } = readAmounts(item, true);
     const { rates: [rate] = [], latencyTargets } = rest === 0 && Object.keys(amounts).length === 1 ? amounts : {};
-    if (rate?.isTotal && !rate.isMean) return ["ratePerSecond", rate.perSecond];
-    if (latencyTargets !== undefined) return ["latencyTargets", latencyTargets.map((target) => ({ ...target }))];
-    if (/^(?:read|write)s$/.test(item)) return ["operation", item.slice(0, -1)];
+    if (rate?.isTotal && !rate.isMean) return [ratePath, rate.perSecond];
+    if (latencyTargets && named("latencyTargets"))
+      return ["latencyTargets", latencyTargets.map((target) => ({ ...target }))];
+    if (/^(?:read|write)s$/.test(item) && named("source")) return ["operation", item.slice(0, -1)];
   }
   const share = findPercentage(item);
   if (share && item === `${share.text} of requests`) return read(named("calls"), String(share.ratio));
@@ -192,7 +196,7 @@ function writePhrases(path: string, value: JsonValue): readonly string[] {
   if (/^(?:settings\.)?calls$/.test(path) && Number(value) < 1) return [`${formatPercent(Number(value))} of requests`];
   if (path === "label") return [writeJson(value)];
   if (path === "latencyTargets") return [writeSlos(fromFacts(new Map([[path, value]]))).join(" ")];
-  if (path !== "ratePerSecond") return isPlainRecord(value) ? ["routes only"] : [];
+  if (guessKeyOf(path) !== "ratePerSecond") return isPlainRecord(value) ? ["routes only"] : [];
   const rate = formatRate(emptyDesign(), Number(value), 17);
   return String(value).length < 7 ? [`${value}/s`] : [rate, `${rate} peak`];
 }
@@ -224,9 +228,9 @@ export function mapReferences(
         const mapped = map("nodes", String(value));
         return mapped === undefined ? [] : [[path, mapped]];
       }
-      if (!/^settings\.(?:calls|work)$/.test(path) || !isPlainRecord(value)) return [[path, value]];
+      if (!/^(?:settings\.(?:calls|work)|serviceRates)$/.test(path) || !isPlainRecord(value)) return [[path, value]];
       const entries = Object.entries(value).flatMap(([key, count]) => {
-        const mapped = map("journeys", key);
+        const mapped = map(path === "serviceRates" ? "nodes" : "journeys", key);
         return mapped === undefined ? [] : [[mapped, count]];
       });
       return [[path, Object.fromEntries(entries)]];

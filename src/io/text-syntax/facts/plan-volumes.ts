@@ -5,6 +5,7 @@ import { callBytes } from "#src/core/design/call-bytes.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
@@ -19,7 +20,7 @@ const assumedBytes = { write: 1e3, read: 1e5 };
 /** Turns each data volume, such as "50 TB/month", into a size per call, or into a rate if its sender has none. */
 export function planVolumes(draft: Draft, warn: Warn): void {
   if (draft.volumes.length === 0) return;
-  const ratesOf = meanCallRates(inferTraffic(draft.design), catalog);
+  const ratesOf = meanCallRates(fitRates(inferTraffic(draft.design)), catalog);
   for (const { edgeId, at, bytesPerSecond, isInbound } of draft.volumes) {
     const edge = draft.edges.get(edgeId);
     if (edge === undefined) continue;

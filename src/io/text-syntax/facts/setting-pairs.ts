@@ -101,6 +101,8 @@ const callFields = edgeSettingFields.filter(({ name }) => !["of", "order"].inclu
 /** Returns null unless the pair is a connection setting. */
 export function readCallPair(key: string, value: string): Settings | null {
   const field = findField(callFields, key);
+  // In a label, "rate: 0.1" is more likely a sampling rate.
+  if (squash(key) === "rate" && bareNumber.test(value.trim())) return null;
   const read = field && readValue(field, value);
   return field && read?.ok && typeof read.value !== "object" ? { [field.name]: read.value } : null;
 }

@@ -1,6 +1,7 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { payloadSuffixes } from "../facts/fact-phrases.ts";
 import { readCallPair } from "../facts/setting-pairs.ts";
@@ -8,8 +9,8 @@ import { splitHedges } from "../facts/split-hedges.ts";
 import type { Amounts, CallOptions } from "../parsed-text.ts";
 import { readAmounts, readCountBefore, retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
 import { readSuffixes, type Suffix, suffix, wordEnds } from "../read-suffixes.ts";
-import { startsWithUnit } from "../unknown-amount.ts";
-import { callPhrases } from "./call-phrases.ts";
+import { findRate, startsWithUnit } from "../unknown-amount.ts";
+import { callPhrases, rateLimit } from "./call-phrases.ts";
 
 /** "key: value" precedes most phrases, because its value can look like one, as in "retry budget: 10%". */
 const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
@@ -42,10 +43,6 @@ export function parseCallOptions(text: string): CallOptions | null {
   };
 }
 
-/** In a label with one of these words, a percentage or a factor doesn't describe traffic. */
-export const otherMeasure =
-  /\b(?:hits?|miss(?:es)?|sl[ao]|uptime|availability|cpu|errors?|replica\w*|faster|slower|compress\w*|x86|batch\w*|bulk)\b/i;
-
 /** Unlike "optional" or "idempotency key", these phrases don't describe the word after them. */
 const startsWithPreposition = /^(?:on|in|as)\s/i;
 
@@ -61,6 +58,11 @@ const sizedBatch = /batch(?=(?: size|(?:es)? of)? \d)/gi;
 /** Returns true if a phrase that parses as an option also means that option at this position in a label. */
 function isOption(option: object, phrase: string, before: string, after: string): boolean {
   if ("timeoutMs" in option || "retries" in option) return true;
+  if ("ratePerSecond" in option) {
+    const isCapacity = readAmounts(`${phrase} ${after}`, true).amounts.facts !== undefined;
+    const isQualified = /^(?:of|per|each|every|to|max)\b/i.test(after) || rateLimit.test(after);
+    return !isCapacity && !isQualified && findRate(after) === undefined;
+  }
   // Inference reads these from the label, because their meaning depends on the components: "replicate async".
   if ("mode" in option || ("condition" in option && /hit|miss/.test(String(option.condition)))) return false;
   if ("fraction" in option || "calls" in option) {
@@ -149,7 +151,8 @@ export function splitLeadingOptions(text: string): { readonly options: string; r
   const head = text.slice(0, end);
   const tail = text.slice(end).trim();
   const isAdjective = !/\d/.test(head) && !startsWithPreposition.test(head);
-  if (isAdjective || /^x86\b/i.test(head) || readCountBefore(`${head} x`) !== null) return null;
+  if (isAdjective || findRate(head) !== undefined || /^x86\b/i.test(head) || readCountBefore(`${head} x`) !== null)
+    return null;
   if (otherMeasure.test(tail) && /%$/.test(head)) return null;
   if (startsWithUnit(tail) || tail.includes(": ") || readAmounts(text, true).rest === 0) return null;
   const { label, flow } = extractOptions(tail, parseCallOptions(head));

@@ -4,8 +4,9 @@ import { sizePhrases } from "../facts/fact-phrases.ts";
 import { fixedPhrase, type TextPhrase } from "../facts/text-phrase.ts";
 import { percent } from "../facts/value-patterns.ts";
 import type { Amounts } from "../parsed-text.ts";
-import { retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
+import { rate, readAmounts, retrySuffixes, timeoutSuffixes } from "../read-amounts.ts";
 import { suffix } from "../read-suffixes.ts";
+import { findRate } from "../unknown-amount.ts";
 
 type CallPhrase = TextPhrase<Settings | Amounts>;
 
@@ -17,6 +18,17 @@ function numberedPhrase(words: string, key: string, max: number, meaning: string
     return number >= 1 && number <= max ? { [key]: number } : null;
   });
   return { text: `${words} #`, sample: "2", key, meaning, suffixes: [numbered] };
+}
+
+/** In a label with one of these words, a rate isn't traffic. */
+export const rateLimit: RegExp = /limit|quota|throttl/i;
+
+/** Returns null if the preceding text makes the rate something else, such as a capacity. */
+function readCallRate(text: string, before: string): Settings | null {
+  if (rateLimit.test(before) || findRate(before) !== undefined) return null;
+  const perSecond = readAmounts(`${before} ${text}`, true).amounts.rates?.[0]?.perSecond;
+  const operation = /read|write/i.exec(text)?.[0].toLowerCase();
+  return perSecond === undefined ? null : { ratePerSecond: perSecond, ...(operation && { operation }) };
 }
 
 /** The phrases after a connection's colon. The first match wins, so "retry x3" comes before "x3". */
@@ -101,6 +113,13 @@ export const callPhrases: readonly CallPhrase[] = [
     suffixes: [suffix(String.raw`weight\s(${decimal})`, ([weight]) => ({ weight: toDecimal(weight) }))],
   },
   ...sizePhrases,
+  {
+    text: "#",
+    sample: "40/s",
+    key: "ratePerSecond",
+    meaning: "Calls at peak load",
+    suffixes: [suffix(rate, (_, before, { text }) => readCallRate(text, before))],
+  },
   fixedPhrase("ends loop", "endsLoop", true, "The target doesn't continue the loop"),
   fixedPhrase("not a reply", "isNoReply", true, "A call back to the caller has traffic"),
   fixedPhrase("routes only", "calls", {}, "Only journey blocks make this call"),

@@ -69,8 +69,8 @@ describe("a connection", () => {
   );
 
   test.each([
-    ["-> stripe: 40/s", true],
-    ["-> stripe: charge 40 req/s sustained", true],
+    ["-> stripe: 40/s", false],
+    ["-> stripe: 40/s per user", true],
     ["-> stripe: 40 refunds per second, timeout 2s", true],
     ['-> stripe: "40/s"', false],
     ["-> stripe: 3 calls per order", false],

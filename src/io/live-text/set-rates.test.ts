@@ -1,0 +1,153 @@
+import { describe, expect, test } from "vitest";
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { rateWarnings } from "#src/core/assumptions/rate-warnings.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { replaceIds } from "#src/core/design/removed/replace-ids.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { keepLoad } from "#src/core/editing/keep-load.ts";
+import { rowToJourney } from "#src/core/editing/rates/row-to-journey.ts";
+import { setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
+import { parseConnectionRate, setConnectionRate } from "#src/core/editing/rates/set-connection-rate.ts";
+import { connectionRatesOf } from "#src/core/paths/connection-rates.ts";
+import { applyFix } from "#src/core/risks/apply-fix.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { editText, showText } from "./live-text.ts";
+
+function edit<Args>(design: Design, command: Command<Args>, args: Args): Design {
+  const outcome = command(design, args);
+  if (!outcome.ok) throw new Error(outcome.problem.message);
+  return finishEdit(design, outcome.value);
+}
+
+const typed = (text: string, design = emptyDesign()): Design => editText(design, text).design;
+const rateOf = (design: Design, id: string): number =>
+  Number(connectionRatesOf(design)?.perSecond.get(id)?.toPrecision(6));
+
+describe("a connection's rate", () => {
+  test.each([
+    ["2k/min", { perSecond: expect.closeTo(100 / 3) }],
+    ["40", { perSecond: 40 }],
+    ["10%", { fraction: 0.1 }],
+    ["x3", { calls: 3 }],
+    ["0", { fraction: 0 }],
+    ["-1", null],
+    ["soon", null],
+  ])("parses %j in a field", (text, rate) => {
+    expect(parseConnectionRate(text)).toEqual(rate);
+  });
+
+  test.each([
+    ["-> db: 40/s", undefined, { ratePerSecond: 40 }],
+    ["-> db: charge 40 req/s", "charge", { ratePerSecond: 40 }],
+    ["-> db: 40/s, on write", undefined, { ratePerSecond: 40, condition: "write" }],
+    ["-> db: on write, 40/s", undefined, { ratePerSecond: 40, condition: "write" }],
+    ['-> db: "40/s"', "40/s", {}],
+    ["-> db: rate: 5", "rate: 5", {}],
+    ["-> db: 500/s each", undefined, {}],
+    ["..> db: 40/s of updates", "40/s of updates", {}],
+    ["..> db: push 40/s", "push 40/s", {}],
+  ])("reads %j", (text, name, settings) => {
+    const { design, warnings } = applyTextSyntax(`api ${text}`);
+    expect([...design.edges.values()].map((edge) => [edge.name, userSettings(edge)])).toEqual([[name, settings]]);
+    expect(warnings).toEqual([]);
+  });
+
+  test.each([
+    ["users 1k/s -> api -> pricing: 3k/s\npricing -> db: 40/s", { "api-to-pricing": 3000, "pricing-to-database": 40 }],
+    [
+      "users 1k/s -> lb -> a: 600/s, b: 390/s, c",
+      { "load-balancer-to-a": 600, "load-balancer-to-b": 390, "load-balancer-to-c": 10 },
+    ],
+    ["users 1k/s -> lb -> a: 1k/s, b", { "load-balancer-to-a": 1000 }],
+    ["users reads 1k/s -> a api: 100/s, b api", { "users-to-a-api": 100, "users-to-b-api": 900 }],
+  ])("is met in %j", (text, rates) => {
+    const design = sketchFrom(text);
+    for (const [id, rate] of Object.entries(rates)) expect(rateOf(design, id), id).toBe(rate);
+    expect(rateWarnings(design)).toEqual([]);
+  });
+
+  test("replaces a percentage, and the other way around", () => {
+    const edgeId = "api-to-database";
+    const rated = edit(typed("users 1k/s -> api -> db: 10%"), setConnectionRate, { edgeId, rate: { perSecond: 40 } });
+    expect(showText(rated).text).toBe("users 1k/s -> api -> db: 40/s");
+    expect(rateOf(edit(rated, keepLoad, { load: 2 }), edgeId)).toBe(80);
+    const counted = edit(rated, setConnectionRate, { edgeId, rate: { calls: 3 } });
+    expect([showText(counted).text, rateOf(counted, edgeId)]).toEqual(["users 1k/s -> api -> db: x3", 3000]);
+    const { design } = applyTextSyntax("api -> db: 5%", { design: rated });
+    expect(userSettings(design.edges.get(edgeId) ?? {})).toEqual({ calls: 0.05 });
+  });
+
+  test("follows a fix that changes its traffic", () => {
+    const design = sketchFrom("users reads 1k/s -> api -> redis 50% hit rate, db: 100/s");
+    const fix = { title: "", edit: { nodeSettings: { redis: { hitRatio: 0.9 } } } };
+    expect(rateOf(edit(design, applyFix, { fix, kinds }), "api-to-database")).toBe(20);
+  });
+
+  test("isn't set by a stored label", () => {
+    const text = "users 1k/s -> api -> db: 40/s";
+    const labeled = typed(text.replace("40/s", "\\40/s"));
+    const stored = { ...labeled, text: { lines: [text] } };
+    const edge = typed(`${showText(stored).text}\napi -> stripe`, stored).edges.get("api-to-database");
+    expect([edge?.name, edge?.settings?.["ratePerSecond"]]).toEqual(["40/s", undefined]);
+  });
+});
+
+const shop = `shoppers 8k/s -> gateway -> catalog service, cart service, order service
+catalog service -> catalog db
+cart service -> cart db
+order service -> orders db`;
+
+describe("a service's rate", () => {
+  const line = "shoppers writes 40/s to order service";
+  const cell = { source: "shoppers", serviceId: "order-service", operation: "write" } as const;
+
+  test("has a line that follows the table", () => {
+    const set = edit(typed(shop), setCellRate, { ...cell, ratePerSecond: 40 });
+    expect(showText(set)).toMatchObject({ text: `${shop}\n${line}`, problems: [] });
+    const read = typed(`${shop}\n${line}`, typed(shop));
+    expect(read.journeys).toEqual(set.journeys);
+    const changed = edit(read, setCellRate, { ...cell, ratePerSecond: 55 });
+    expect(showText(changed).text).toBe(`${shop}\n${line.replace("40", "55")}`);
+    expect(showText(edit(read, setCellRate, { ...cell, ratePerSecond: null })).text).toBe(shop);
+    expect(typed(shop, read).journeys).toEqual(typed(shop).journeys);
+  });
+
+  test("follows its service", () => {
+    const design = typed(`${shop}\n${line}`);
+    const id = cell.serviceId;
+    expect(showText(edit(design, renameNode, { id, name: "Order API" })).text).toContain("writes 40/s to Order API");
+    expect(showText(edit(design, removeItems, { ids: [id], children: "lift" })).text).not.toContain("40/s");
+    const { journeys } = replaceIds(design, "nodes", new Map([[id, "new"]]));
+    expect(journeys.get("shoppers-writes")?.serviceRates).toEqual({ new: 40 });
+  });
+
+  test("shows a row that became a journey", () => {
+    const design = edit(typed(`${shop}\n${line}`), rowToJourney, { id: "shoppers-writes/order-service" });
+    const { text, problems } = showText(design);
+    expect(problems).toEqual([]);
+    expect(text).toContain('journey "Order service: writes": from shoppers');
+    expect(rateOf(typed(text), "gateway-to-order-service")).toBe(rateOf(design, "gateway-to-order-service"));
+  });
+
+  test("is in the header of a named journey", () => {
+    const header = 'journey Buy: from shoppers, writes, 100/s, service rates: {"Order service": 40}';
+    const design = typed(`${shop}\n${header}`);
+    expect(design.journeys.get("buy")?.serviceRates).toEqual({ "order-service": 40 });
+    expect(showText({ ...design, text: { lines: [] } }).text).toContain('service rates: {"Order service": 40}');
+  });
+});
+
+test.each([
+  ["users -> api: 40/s", "Users has no traffic"],
+  ["users 1k/s -> lb -> api: 40/s", "has no other target"],
+  ["users 1k/s -> lb -> a: 2k/s, b", "has no more requests"],
+  [`${shop}\nshoppers writes 9k/s to order service`, "add up to 9,000"],
+  [`${shop}\nshoppers writes 40/s to orders db`, "has no effect"],
+])("warns about the rate in %j", (text, message) => {
+  expect(rateWarnings(sketchFrom(text))).toMatchObject([{ message: expect.stringContaining(message) }]);
+});

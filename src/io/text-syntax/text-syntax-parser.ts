@@ -1,0 +1,391 @@
+import { catalog } from "#library/catalog.ts";
+import { findPresets } from "#src/core/component-api/find-presets.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { assertNever } from "#src/core/util/assert-never.ts";
+import { definedFields, hasKeys, nonEmpty } from "#src/core/util/collections.ts";
+import type { Cursor } from "./cursor.ts";
+import { readColonAmounts } from "./facts/colon-amounts.ts";
+import { isAboutDesign } from "./facts/design-facts.ts";
+import { takeServiceRate } from "./facts/service-rates.ts";
+import { takeJourneyHeader } from "./parse-journey-header.ts";
+import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
+import { takeView } from "./parse-view.ts";
+import type {
+  Amounts,
+  Fact,
+  ParsedArrow,
+  ParsedJourney,
+  ParsedNode,
+  ParsedNote,
+  ParsedServiceRate,
+  ParsedText,
+  ParsedView,
+  ParseWarning,
+  TextRange,
+} from "./parsed-text.ts";
+import { decodeLineBreaks } from "./quoted-text.ts";
+import { mergeAmounts } from "./read-amounts.ts";
+import { takeLabel } from "./read-label.ts";
+import { type ArrowToken, Chain } from "./statement-chain.ts";
+import { commentMark, type Token, takeToken } from "./tokens.ts";
+import { conjunction, matchVerb } from "./verbs.ts";
+
+const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
+/** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */
+const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}\)){1,200},[^()\n]{0,200}))/y;
+
+const arrowStart = new RegExp(String.raw`^(?!${commentMark})[^\r\n;,]`);
+const continuation = new RegExp(String.raw`^(?!${commentMark})[^\r\n;]`);
+
+export const missingBrace = "Add the closing brace.";
+
+/** In a journey block, this target says that a caller makes no calls, or only the listed ones. */
+const noTarget = /^(?:nothing(?: else)?|none)$/i;
+
+/** The parser's state inside one pair of braces, or at the top level. */
+interface Scope {
+  readonly groupIndex: number | undefined;
+  readonly chain: Chain;
+  readonly isJourney?: true;
+}
+
+export class TextSyntaxParser {
+  readonly #cursor: Cursor;
+  readonly #design: Pick<Design, "journeys"> | undefined;
+  readonly #groups: ReadonlySet<number>;
+  readonly #nodes: ParsedNode[] = [];
+  readonly #arrows: ParsedArrow[] = [];
+  readonly #journeys: ParsedJourney[] = [];
+  /** The open journey block. It's added to `#journeys` when it closes. */
+  #journey: (ParsedJourney & { exactCallers: number[]; sourceIndex?: number }) | null = null;
+  readonly #views: ParsedView[] = [];
+  readonly #facts: Fact[] = [];
+  readonly #serviceRates: ParsedServiceRate[] = [];
+  readonly #notes: ParsedNote[] = [];
+  readonly #warnings: ParseWarning[] = [];
+  readonly #outerScopes: Scope[] = [];
+  #scope: Scope = { groupIndex: undefined, chain: new Chain() };
+  /** The index of the last component on this line. */
+  #lastNodeInLine: number | undefined;
+  /** The index of the component directly before the cursor, with no operator in between. */
+  #adjacentNode: number | undefined;
+  #isFallback = false;
+  #isAfterComma = false;
+  /** True if the statement has a verb, in which case "and" separates names. */
+  #isSentence = false;
+  /** The closing brackets of the open lists, innermost last. */
+  #listEnds: string[] = [];
+  #listStart = 0;
+  /** The number of components in the bracketed list that was just parsed. */
+  #closedListSize = 0;
+
+  constructor(cursor: Cursor, design: Pick<Design, "journeys"> | undefined, groups: ReadonlySet<number>) {
+    this.#design = design;
+    this.#groups = groups;
+    this.#cursor = cursor;
+  }
+
+  read(): ParsedText {
+    const cursor = this.#cursor;
+    while (!cursor.isAtEnd) {
+      const from = cursor.offset;
+      const token = takeToken(cursor);
+      if (token === null) this.#name();
+      else this.#handleToken(token, { from, to: cursor.offset });
+    }
+    if (this.#outerScopes.length > 0) {
+      const at = this.#journey?.at ?? { from: cursor.text.length, to: cursor.text.length };
+      this.#warnings.push({ at, text: missingBrace });
+    }
+    this.#endChain();
+    while (this.#outerScopes.length > 0) {
+      this.#close();
+      this.#endChain();
+    }
+    return {
+      nodes: this.#nodes,
+      arrows: this.#arrows,
+      ...definedFields({
+        journeys: nonEmpty(this.#journeys),
+        facts: nonEmpty(this.#facts),
+        views: nonEmpty(this.#views),
+        serviceRates: nonEmpty(this.#serviceRates),
+      }),
+      notes: this.#notes,
+      warnings: this.#warnings,
+    };
+  }
+
+  #handleToken(token: Token, at: TextRange): void {
+    switch (token.is) {
+      case "row":
+        this.#adjacentNode = undefined;
+        if (this.#listContinues()) break;
+        this.#endChain();
+        this.#lastNodeInLine = undefined;
+        this.#listEnds = [];
+        break;
+      case ";":
+        this.#endChain();
+        break;
+      case ",":
+      case "||":
+        this.#isFallback = token.is === "||";
+        this.#isAfterComma = token.is === "," && this.#adjacentNode !== undefined;
+        this.#adjacentNode = undefined;
+        break;
+      case "arrow":
+        this.#join({ at, meaning: token.meaning, isBackward: token.isBackward });
+        break;
+      case "{":
+        this.#open(at);
+        break;
+      case "}":
+        this.#endChain();
+        if (this.#outerScopes.length > 0) this.#close();
+        else this.#warnings.push({ at, text: "This closing brace has no matching opening brace." });
+        break;
+      case "label":
+        this.#label(at.from);
+        break;
+      case "note":
+        this.#note(at.from);
+        break;
+      default:
+        assertNever(token, "Text syntax token");
+    }
+  }
+
+  #name(): void {
+    const view = this.#scope.chain.isEmpty ? takeView(this.#cursor, this.#groups) : null;
+    if (view) this.#views.push(view);
+    if (view?.isOpen) this.#warnings.push({ at: view.at, text: missingBrace });
+    if (view || this.#openJourney() || this.#serviceRate() || this.#bracket() || this.#verb()) return;
+    const previous = this.#nodes.at(-1);
+    const follows = this.#isAfterComma || this.#closedListSize > 0;
+    const hasLayout = (previous?.shards ?? previous?.partitions ?? previous?.replicas) !== undefined;
+    const read = takeNode(this.#cursor, {
+      listEnd: this.#listEnds.at(-1),
+      isSentence: this.#isSentence,
+      continuesAmounts: follows && hasLayout,
+      previous: follows ? previous : undefined,
+      followsList: this.#closedListSize > 0,
+    });
+    if (read === null) return;
+    const { component, amounts, warnings } = read;
+    this.#warnings.push(...warnings);
+    if (this.#journey !== null && this.#scope.chain.arrow && !component.isQuoted && noTarget.test(component.name)) {
+      for (const caller of this.#scope.chain.dropArrow()) this.#journey.exactCallers.push(caller);
+      return;
+    }
+    const { chain, groupIndex } = this.#scope;
+    if (
+      chain.isEmpty &&
+      groupIndex === undefined &&
+      isAboutDesign(component, amounts) &&
+      !this.#cursor.match(arrowStart)
+    ) {
+      this.#facts.push(...(amounts.facts ?? []));
+      return;
+    }
+    const hasValues = hasKeys(amounts) || (follows && warnings.length > 0);
+    const isNameless = component.name === "" && !component.isQuoted && component.typeText === undefined && hasValues;
+    // A rate, instance count, or latency with no name creates an unnamed component, as does a fact next to an arrow. Any
+    // other setting with no name applies to the previous component.
+    const isEndpoint =
+      amounts.facts && (chain.danglingArrow ?? (chain.isEmpty ? this.#cursor.match(continuation) : null));
+    if (
+      isNameless &&
+      ((follows && previous !== undefined) ||
+        (component.rates ?? component.instances ?? component.latencyMs ?? isEndpoint ?? null) === null)
+    ) {
+      this.#addAmounts(amounts, component.at);
+      return;
+    }
+    // A name after a closing brace or a label starts a new statement.
+    if (this.#adjacentNode !== undefined) this.#endChain();
+    this.#add(component);
+  }
+
+  #serviceRate(): boolean {
+    const found = this.#scope.chain.isEmpty && this.#journey === null ? takeServiceRate(this.#cursor) : null;
+    if (found === null) return false;
+    const { ends, ...rate } = found;
+    this.#serviceRates.push({ ...rate, clientIndex: this.#nodes.length });
+    for (const { component, warnings } of ends) {
+      this.#add(component);
+      this.#warnings.push(...warnings);
+    }
+    return true;
+  }
+
+  /** Applies values such as "x4" to the last component, or to each component of the list that was just parsed. */
+  #addAmounts(amounts: Amounts, at: TextRange): void {
+    if (this.#nodes.length === 0) this.#warnings.push({ at, text: "Write this value after a component name." });
+    for (const component of this.#nodes.splice(-Math.max(1, this.#closedListSize)))
+      this.#nodes.push({ ...component, ...mergeAmounts(component, amounts) });
+    const { span, labelAt } = this.#nodes.at(-1) ?? {};
+    const isAdjacent = this.#closedListSize === 0 && labelAt === undefined;
+    if (span && isAdjacent) this.#update(this.#lastNodeInLine, { span: { ...span, to: at.to } });
+    if (this.#isAfterComma) this.#adjacentNode = this.#lastNodeInLine;
+  }
+
+  /** Consumes a bracket around a name or a list. Brackets aren't part of a name. */
+  #bracket(): boolean {
+    const cursor = this.#cursor;
+    const found = cursor.matchSticky(bracket);
+    if (found === null) return false;
+    const ends = this.#listEnds;
+    if (found[1] === "[" || (found[1] === "(" && this.#startsRoundList())) {
+      if (ends.length === 0) this.#listStart = this.#nodes.length;
+      ends.push(found[1] === "[" ? "]" : ")");
+    } else if (found[1] === ends.at(-1)) ends.pop();
+    else return false;
+    cursor.offset += found[0].length;
+    this.#closedListSize = ends.length === 0 ? this.#nodes.length - this.#listStart : 0;
+    return true;
+  }
+
+  #startsRoundList(): boolean {
+    const found = this.#adjacentNode === undefined ? this.#cursor.matchSticky(roundList) : null;
+    return found !== null && findPresets(catalog.values(), found[1] ?? "").length === 0;
+  }
+
+  /** A list can span lines if it's closed before the next one opens. */
+  #listContinues(): boolean {
+    const end = this.#listEnds.at(-1);
+    return end !== undefined && this.#cursor.next(end) < this.#cursor.next(end === "]" ? "[" : "(");
+  }
+
+  #verb(): boolean {
+    const cursor = this.#cursor;
+    if (this.#lastNodeInLine === undefined) return false;
+    const verb = matchVerb(cursor);
+    if (verb !== null && (this.#adjacentNode !== undefined || verb.isJoined)) {
+      cursor.offset = verb.token.at.to;
+      this.#join(verb.token);
+      this.#isSentence = true;
+      return true;
+    }
+    if (!this.#isSentence || cursor.takeSticky(conjunction) === null) return false;
+    this.#adjacentNode = undefined;
+    return true;
+  }
+
+  #add(component: ParsedNodeFields): number {
+    const { groupIndex, chain } = this.#scope;
+    const index =
+      this.#nodes.push({
+        ...component,
+        ...definedFields({ parentIndex: groupIndex }),
+        isGroup: false,
+      }) - 1;
+    if (this.#journey !== null) this.#journey.sourceIndex ??= index;
+    chain.add(index, this.#isFallback);
+    this.#isFallback = false;
+    this.#lastNodeInLine = index;
+    this.#continueAfter(index);
+    return index;
+  }
+
+  #continueAfter(node?: number): void {
+    this.#isAfterComma = false;
+    this.#closedListSize = 0;
+    this.#adjacentNode = node;
+  }
+
+  #update(index: number | undefined, fields: Partial<ParsedNode>): void {
+    const node = this.#nodes[index ?? -1];
+    if (node !== undefined) Object.assign(node, fields);
+  }
+
+  #openJourney(): boolean {
+    if (!this.#scope.chain.isEmpty) return false;
+    const journey = takeJourneyHeader(this.#cursor, this.#warnings, this.#nodes, this.#design);
+    if (journey === null) return false;
+    if (this.#journey !== null) this.#warnings.push({ at: this.#journey.at, text: missingBrace });
+    while (this.#journey !== null) {
+      this.#close();
+      this.#endChain();
+    }
+    this.#journey = { ...journey, exactCallers: [] };
+    this.#outerScopes.push(this.#scope);
+    this.#scope = { groupIndex: this.#scope.groupIndex, chain: new Chain(), isJourney: true };
+    if (this.#cursor.text.charAt(this.#cursor.offset - 1) !== "{") this.#close();
+    return true;
+  }
+
+  #open(at: TextRange): void {
+    const groupIndex = this.#adjacentNode ?? this.#add({ at, name: "", isQuoted: false, isForcedNew: false });
+    this.#update(groupIndex, { isGroup: true, body: at });
+    this.#outerScopes.push(this.#scope);
+    this.#scope = { groupIndex, chain: new Chain() };
+    this.#continueAfter();
+  }
+
+  #close(): void {
+    const groupIndex = this.#scope.isJourney ? undefined : this.#scope.groupIndex;
+    if (this.#scope.isJourney && this.#journey !== null) {
+      this.#journeys.push({ ...this.#journey, end: this.#cursor.offset });
+      this.#journey = null;
+    }
+    const body = this.#nodes[groupIndex ?? -1]?.body;
+    if (body) this.#update(groupIndex, { body: { ...body, to: this.#cursor.offset } });
+    this.#scope = this.#outerScopes.pop() ?? this.#scope;
+    this.#lastNodeInLine = groupIndex;
+    this.#adjacentNode = groupIndex;
+  }
+
+  #join(next: ArrowToken | null): void {
+    const { arrow, unattachedLabels } = this.#scope.chain.end(next);
+    const journey = { index: this.#journeys.length, endsChain: next === null || next.keepsSubject === true };
+    if (arrow !== null) this.#arrows.push(this.#journey === null ? arrow : { ...arrow, journey });
+    for (const { nodeIndex, at, text } of unattachedLabels) this.#addNote(at, text, nodeIndex);
+    this.#isFallback = false;
+    this.#continueAfter();
+  }
+
+  #endChain(): void {
+    const { danglingArrow } = this.#scope.chain;
+    if (danglingArrow !== null)
+      this.#warnings.push({ at: danglingArrow, text: "Add a component name after the arrow." });
+    this.#join(null);
+    this.#isSentence = false;
+    this.#scope = { ...this.#scope, chain: new Chain() };
+  }
+
+  #label(colon: number): void {
+    const cursor = this.#cursor;
+    const { chain } = this.#scope;
+    const label = takeLabel(cursor, { listEnd: this.#listEnds.at(-1), arrow: chain.arrow });
+    const { at, text, amounts, isOnConnection } = label;
+    if (text === "") return;
+    const own = readColonAmounts(cursor.text, label, this.#nodes[this.#adjacentNode ?? -1], isOnConnection);
+    this.#warnings.push(...own.warnings);
+    if (own.amounts !== null) {
+      this.#addAmounts(own.amounts, at);
+      return;
+    }
+    if (isOnConnection || amounts?.rates) this.#warnings.push(...chain.warningsOf(label));
+    this.#update(this.#adjacentNode, { labelAt: { from: colon, to: at.to } });
+    if (!chain.label(label, Math.max(1, this.#closedListSize))) this.#addNote(at, text, this.#lastNodeInLine);
+  }
+
+  /** Consumes the rest of the line as a note. */
+  #note(from: number): void {
+    const cursor = this.#cursor;
+    const to = cursor.endOfLine();
+    const content = cursor.text.slice(cursor.offset, to);
+    cursor.offset = to;
+    this.#addNote({ from, to }, content, this.#lastNodeInLine);
+  }
+
+  /** Adds a note, trimming leading and trailing line breaks. */
+  #addNote(at: TextRange, content: string, nodeIndex: number | undefined): void {
+    const text = decodeLineBreaks(content).trim();
+    if (text === "") return;
+    const { groupIndex } = this.#scope;
+    const anchor = nodeIndex === undefined ? definedFields({ parentIndex: groupIndex }) : { nodeIndex };
+    this.#notes.push({ at, text, ...anchor });
+  }
+}
