@@ -9,7 +9,7 @@ import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
 import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { questionsOf } from "#src/io/design-questions.ts";
-import { publicAccess } from "#src/io/import/evidence.ts";
+import { privateAccess, publicAccess } from "#src/io/import/evidence.ts";
 import { writeStatement } from "#src/io/write-statement.ts";
 import { graphOf, importGraph, listEdges } from "#tests/support/io/import-graph.ts";
 import { solve } from "#tests/support/solved-state.ts";
@@ -73,9 +73,23 @@ describe("a guessed entry", () => {
   });
 
   it("includes the calls of a deployed load generator", () => {
-    expect(caveatOf(importGraph(graphOf({ locust: client, shop: published }, "locust > shop"), rate).design)).toBe(
-      caveat,
-    );
+    const loaded = graphOf({ locust: client, shop: published, blog: published }, "locust > shop", "locust > blog");
+    expect(caveatOf(importGraph(loaded, rate).design)).toBe(caveat);
+  });
+
+  const hidden = { ...service, access: privateAccess };
+  it.each([
+    ["a listener behind the entry", published, "shop > blog", false],
+    ["a private service", hidden, "blog > postgres", false],
+    ["another listener", { ...service, access: publicAccess("It publishes a port", true) }, "blog > postgres", true],
+  ])("is asked about only if it has a rival, given %s", (_, blog, call, hasQuestion) => {
+    const proxy = { ...published, kind: "load-balancer" };
+    const fronted = graphOf({ proxy, shop: hidden, blog, postgres: {} }, "proxy > shop", "shop > postgres", call);
+    const imported = importGraph(fronted, rate).design;
+    expect([caveatOf(imported) === caveat, firstQuestion(imported)?.type === "entry"]).toEqual([
+      hasQuestion,
+      hasQuestion,
+    ]);
   });
 
   it("ignores an answer about a component that the import no longer has", () => {
@@ -140,27 +154,25 @@ describe("a drawing with one client", () => {
 });
 
 it.each([{ evidenceKind: "permission" }, { evidenceKind: "address", isShared: true }, { guess: "A name" }] as const)(
-  "keeps a deployment's caveat after its entry is confirmed, if a call has only %j",
+  "keeps a deployment's caveat about its connections, if a call has only %j",
   (evidence) => {
     const { design } = importGraph(graphOf({ shop: published, postgres: {} }, ["shop > postgres", evidence]), rate);
-    const entered = answer(design, "shop");
-    expect(caveatOf(entered)).toContain("the inferred connections");
-    expect(caveatOf(answer(entered, "Yes"))).toBeNull();
+    expect(caveatOf(design)).toContain("the inferred connections");
+    expect(caveatOf(answer(design, "Yes"))).toContain("how often each call is made");
   },
 );
 
 describe("services that nothing calls", () => {
   const gateway = { ...published, kind: "api-gateway" };
-  const graph = graphOf(
-    { gateway, menu: service, cart: service, tax: service, igw: { kind: "internet-gateway" } },
-    "gateway > menu",
-  );
+  const components = { gateway, menu: service, cart: service, tax: service, igw: { kind: "internet-gateway" } };
+  const graph = graphOf(components, "gateway > menu");
   const { design } = importGraph(graph, rate);
   const entered = type(design, "Users -> gateway");
 
   it("can all become entries, unlike an internet gateway", () => {
-    expect(rateAt(answer(design, "gateway, cart, and tax"), "tax")).toBeCloseTo(200 / 3, 0);
-    expect(JSON.stringify(firstQuestion(design))).not.toContain("igw");
+    const rivals = importGraph(graphOf({ ...components, redis: {} }, "gateway > menu", "cart > redis"), rate).design;
+    expect(rateAt(answer(rivals, "gateway, cart, and tax"), "tax")).toBeCloseTo(200 / 3, 0);
+    expect(JSON.stringify(firstQuestion(rivals))).not.toContain("igw");
   });
 
   it("keep the caveat until one answer gives them a caller", () => {

@@ -32,10 +32,21 @@ interface MissingCall extends Call {
 /** Each component that nothing calls needs a pass over the others. */
 const maxComponents = 300;
 
+/** The types that usually hold logs, metrics, and traces. */
+const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
+
 /** Finds callers for the components that have none. `calls` lead from a broker to its consumers. */
 export function findMissingCalls(components: readonly Component[], calls: readonly Call[]): readonly MissingCall[] {
   if (components.length > maxComponents) return [];
-  const all = components.map((component): Vertex => ({ ...component, callers: [], targets: [] }));
+  // A metrics agent doesn't show how users' requests arrive.
+  const isTool = ({ tier }: Component): boolean => tier === "telemetry";
+  const all = components
+    .filter((component) => !isTool(component))
+    .map((component): Vertex => ({ ...component, callers: [], targets: [] }));
+  const toolsById = keyBy(components.filter(isTool), ({ id }) => id);
+  const toolsByTarget = new Map(
+    calls.flatMap(({ source, target }) => (toolsById.has(source) ? [[target, toolsById.get(source)] as const] : [])),
+  );
   const byId = keyBy(all, ({ id }) => id);
   for (const call of calls) {
     const [source, target] = [byId.get(call.source), byId.get(call.target)];
@@ -47,6 +58,10 @@ export function findMissingCalls(components: readonly Component[], calls: readon
   const omitsAddresses = !all.some((node) => isApplication(node) && node.targets.some(isDatabase));
   return all.flatMap((target) => {
     if (target.callers.length > 0 || target.kind === "task-scheduler") return [];
+    const tool = toolsByTarget.get(target.id);
+    // A tool can also watch the application's own database, if the application has no other.
+    const mayBeWatched = omitsAddresses && !telemetryStores.test(target.kind);
+    if (tool && isBackingService(target) && !mayBeWatched) return [];
     const downstream = reachableFrom([target], ({ targets }) => targets);
     const others = all.filter((node) => !downstream.has(node));
     const candidates = prefer(
@@ -63,10 +78,11 @@ export function findMissingCalls(components: readonly Component[], calls: readon
     // Analysts and scheduled loads use a warehouse without the application.
     const isOnlyUser = candidates.length === 1 && target.kind !== "data-warehouse";
     const sources = namesake ? [namesake] : users;
+    const gap = tool ? `No application calls ${target.name}` : `Nothing else calls ${target.name}`;
     return sources.map((source) => ({
       source: source.id,
       target: target.id,
-      reason: `Nothing else calls ${target.name}${namesake ? `, and ${source.name} has a similar name` : ""}`,
+      reason: namesake ? `${gap}, and ${source.name} has a similar name` : gap,
       isLikely: namesake !== undefined || ((isUsedByAll || isOnlyUser) && !mayBeIdle(target, source)),
     }));
   });

@@ -42,7 +42,7 @@ export function proposeConnections(design: Design): readonly Proposal[] {
   const isAside = (node: SketchNode): boolean =>
     node.incoming.length + node.outgoing.length === 0 && (shown.has(node) || node.kind === "undecided");
   const nodes = [...sketch.nodes.values()].filter(
-    (node) => node.role === "source" || (needsTraffic(node) && !isAside(node)),
+    (node) => node.role === "source" || tierOfKind(node.kind) === "telemetry" || (needsTraffic(node) && !isAside(node)),
   );
   const components = nodes.map(({ record, kind }) => {
     const name = recordName(record);

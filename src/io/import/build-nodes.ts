@@ -1,7 +1,9 @@
+import { cardHeightFor } from "#src/core/appearance/card-content.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { addTo, definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
@@ -113,20 +115,29 @@ export function warnIfShortened(
     rows.warnTruncated(`${noun} were shortened to ${formatCount(limits[limit])} characters.`);
 }
 
+/** Makes a card tall enough for its description. */
+export function fitDescription(node: DesignNode): DesignNode {
+  if (node.description === undefined) return node;
+  const { width, height } = node.size ?? nodeSize;
+  const needed = cardHeightFor(node.description, width);
+  return needed > height ? { ...node, size: { width, height: needed } } : node;
+}
+
 function toNode(component: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
   const { kind, product, isGuessed } = resolveKind(component);
-  const { key, at, description, isGroup, shape } = component;
+  const { key, at, subtitle, description, isGroup, shape } = component;
   warnIfShortened(component.name, "labelLength", layer.rows);
   warnIfShortened(description, "textFieldLength", layer.rows);
-  const node: DesignNode = {
+  const node = fitDescription({
     id,
     kind,
     name: toLabel(component.name),
     ...definedFields({ product, parent, shape }),
+    ...(subtitle && { description: subtitle.slice(0, limits.textFieldLength) }),
     ...(description && { reason: description.slice(0, limits.textFieldLength) }),
     guessed: isGuessed ? { kind: "name" } : {},
     from: formatOrigin(key, at, layer.mainFile),
-  };
+  });
   if (isGroup === true || shape !== undefined) return node;
   // A generic box has no settings, so a component with a size is at least a service.
   const isSized = kind === "undecided" && component.sizes !== undefined;

@@ -106,6 +106,9 @@ export interface ImportedComponent extends ImportedItem {
   readonly fallbackKind?: string;
   /** A diagram's weaker evidence, which replaces `hints` and `fallbackKind`. */
   readonly clues?: TypeClues;
+  /** The lines of a diagram's label below the name, which the card shows. */
+  readonly subtitle?: string;
+  /** Its purpose, which becomes the component's rationale. */
   readonly description?: string;
   /** Absent if the source doesn't say, as in a drawing. */
   readonly access?: Access;

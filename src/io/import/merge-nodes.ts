@@ -7,7 +7,7 @@ import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
-import type { BuiltNode, Layer } from "./build-nodes.ts";
+import { type BuiltNode, fitDescription, type Layer } from "./build-nodes.ts";
 import { indexNeighbors } from "./find-islands.ts";
 import { maskOf } from "./mask-import-history.ts";
 import { mergeFacts } from "./merge-facts.ts";
@@ -53,7 +53,8 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
       continue;
     }
     const base = isOwn(mine) && (!isMeasured || parseOrigin(mine)?.key === key) ? importedFactsOf(mine) : null;
-    const repair = (changed: DesignNode) => repairNode(changed, mine, design);
+    const repair = (changed: DesignNode) =>
+      repairNode(changed.description === mine.description ? changed : fitDescription(changed), mine, design);
     const { merged, facts } = mergeFacts(mine, node, { base, row, rows, repair });
     // Traces only measure a component, and another file's component keeps following that file.
     const follows = base !== null || (mine.from === undefined && !isMeasured);

@@ -46,6 +46,15 @@ test.each([
   ["MESSAGE PROCESSOR", "worker"],
 ])("the name %s is a %s", (name, kind) => expect(resolveKind({ key: name, name }).kind).toBe(kind));
 
+test.each([
+  ["Jobs", "Amazon SQS", "queue"],
+  ["Jobs", "Go, RabbitMQ", "worker"],
+  ["Order consumer", "Kafka", "worker"],
+  ["Billing service", "PostgreSQL", "service"],
+])("%s with the technology %s is a %s", (name, technology, kind) => {
+  expect(resolveKind({ key: name, name, clues: { technology, fallbackKind: "service" } }).kind).toBe(kind);
+});
+
 test("a group is always a container", () => {
   const kindOf = (name: string) => resolveKind({ key: name, name, isGroup: true, kind: "cache" }).kind;
   expect(["VPC", "Redis"].map(kindOf)).toEqual(["network", "boundary"]);

@@ -25,6 +25,9 @@ export interface TypeClues {
 const typeNoun =
   /(?:service|svc|api|app|application|server|backend|ui|client|browser|worker|gateway|balancer|proxy|db|database|cache|store|storage|bucket|index|replica|queue|broker|bus|topic|stream|provider)s?$/;
 
+/** Matches a name for something that does work, such as "Indexer" or "Cleanup job". */
+const codeNoun = /(?:[eo]rs?|job|task)$/i;
+
 /** Languages that the name table lacks, because they have no preset. */
 const language = /^(?:[cf]#|c\+\+|\.net|(?:java|type)script|swift|dart|clojure|haskell)/i;
 const runsOnDevice = /\b(?:spa|single.page|mobile|ios|android|browser|desktop|cli|client)\b/i;
@@ -69,6 +72,8 @@ export function weighClues(
   const isUntyped = named === null || (!isDefinite && !fitsShape(named, shapeKind));
   // "Users" with PostgreSQL is a database and "Ledger" in Java is a service, but "Archiver" in Go is still a worker.
   const isLoose = !isDefinite && !/server|router/.test(roleOf(named));
+  // "Jobs" on RabbitMQ is a queue, but "Mailer" only uses it.
+  const mayHoldData = !isDefinite && !codeNoun.test(name);
   const fits = (text: string): boolean => {
     const hinted = kindOf(text);
     if (hinted === null || hinted === "orchestrator" || !fitsShape(hinted, shapeKind)) return false;
@@ -76,7 +81,8 @@ export function weighClues(
     // A tag such as "server_app" doesn't make a component a client.
     if (hinted === "client" && /app$/i.test(text) && !runsOnDevice.test(splitWords(text).join(" "))) return false;
     const overrides = technology.includes(text) ? namesProduct(text) : named === "client" && holdsData(hinted);
-    return isUntyped || kindOf(`${name} (${text})`) === hinted || (isLoose && overrides);
+    const isDeclaredStore = mayHoldData && holdsData(hinted) && technology.startsWith(text);
+    return isUntyped || kindOf(`${name} (${text})`) === hinted || (overrides && (isLoose || isDeclaredStore));
   };
   // The first technology is what the component is. The others are what it uses.
   const isCode = shapeKind === undefined && language.test(technology);

@@ -8,7 +8,7 @@ const maxUnreachedFraction = 1 / 3;
 
 export function trafficCoverage(compiled: CompiledDesign): Coverage {
   const visited = reachedNodes(compiled);
-  const { nodes, outgoing } = compiled.resolved;
+  const { nodes, incoming, outgoing } = compiled.resolved;
   // A scheduler's work starts with no request.
   const scheduled = new Set(
     nodes
@@ -16,9 +16,13 @@ export function trafficCoverage(compiled: CompiledDesign): Coverage {
       .flatMap((node) => [node, ...(outgoing[node.index] ?? []).map(({ target }) => target)])
       .filter(({ kind }) => kind.role === "server"),
   );
-  const components = nodes.filter(
-    (node) => isComponent(node) && (visited.has(node.index) || !(isControlPlane(node) || scheduled.has(node))),
-  );
+  // A store that only support tools call, such as a log shipper's index, holds none of the requests' data.
+  const isToolStore = ({ kind, index }: ResolvedNode): boolean => {
+    const calls = kind.category === "data" ? (incoming[index] ?? []) : [];
+    return calls.length > 0 && calls.every(({ source }) => source.kind.category === "support");
+  };
+  const mayBeIdle = (node: ResolvedNode): boolean => isControlPlane(node) || scheduled.has(node) || isToolStore(node);
+  const components = nodes.filter((node) => isComponent(node) && (visited.has(node.index) || !mayBeIdle(node)));
   const unreached = components.filter(({ index }) => !visited.has(index)).map(({ node }) => node.id);
   const total = components.length;
   const isPartial = total === 0 || unreached.length / total >= maxUnreachedFraction;

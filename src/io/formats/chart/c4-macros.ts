@@ -61,8 +61,8 @@ function describeElement(node: ChartNode, { name, args, namedArgs, opensBlock }:
   const hasTechnology = level === "Container" || level === "Component";
   const [technology, description, sprite, tags] = hasTechnology ? args.slice(2) : [undefined, ...args.slice(2)];
   const allTags = namedArgs.get("tags") ?? tags ?? "";
-  node.technology = parseLabel(namedArgs.get("techn") ?? namedArgs.get("type") ?? technology ?? "");
-  node.description = parseLabel(namedArgs.get("descr") ?? description ?? "") || node.description;
+  node.technology = parseLabel(namedArgs.get("techn") ?? namedArgs.get("type") ?? technology ?? "") || node.technology;
+  node.description = parseLabel(namedArgs.get("descr") ?? description ?? "");
   node.tags = [...(node.tags ?? []).slice(0, 5), namedArgs.get("sprite") ?? sprite ?? "", ...allTags.split("+", 10)];
   node.isExternal = external !== undefined || /external/i.test(allTags);
   node.fallbackKind = "service";

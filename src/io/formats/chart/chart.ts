@@ -14,10 +14,10 @@ import {
 import type { PatternTable } from "../../import/collections.ts";
 import { matchRow } from "../../import/collections.ts";
 import { ReadError } from "../../import/read-error.ts";
-import { type ShapeKind, splitTechnologies, type TypeClues } from "../../import/weigh-clues.ts";
-import { joinLabelLines, namesProduct } from "../../text-syntax/name-qualifiers.ts";
-import { hidesType } from "../drawing/split-label.ts";
+import { type ShapeKind, type TypeClues } from "../../import/weigh-clues.ts";
+import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
 import { parseLabelLines } from "./label.ts";
+import { maxNameLength, readProducts, splitName } from "./split-name.ts";
 
 /** A component or group in a chart that's being parsed. */
 export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "shape"> {
@@ -27,6 +27,7 @@ export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "s
   at: SourceLocation;
   isGroup: boolean;
   parent?: string | undefined;
+  subtitle?: string | undefined;
   description?: string | undefined;
   skipped?: string | undefined;
   sizes?: ImportedComponent["sizes"];
@@ -34,9 +35,6 @@ export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "s
 }
 
 export type ChartConnection = Omit<ImportedConnection, "key">;
-
-/** If a label is longer than this, only its first line becomes the name. */
-const maxNameLength = 40;
 
 /** Throws if blocks are nested too deeply. This bounds every recursion and every walk to the root. */
 export function checkDepth(depth: number, at: SourceLocation): void {
@@ -120,18 +118,19 @@ export class Chart {
   }
 }
 
-/**
- * Uses all lines of a short label as the name. For a long label, the first line is the name, and the rest is the
- * description. A blank label leaves a component's name unchanged.
- */
+/** Sets the name, and the subtitle from the lines below it. A blank label leaves a component's name unchanged. */
 export function setLabel(node: ChartNode, label: string): void {
-  const [first = "", ...others] = parseLabelLines(label);
-  if (first === "" && !node.isGroup) return;
-  const all = joinLabelLines([first, ...others]);
-  node.name = all.length <= maxNameLength && (all.includes("(") || !hidesType([first, ...others])) ? all : first;
-  if (node.name === all || others.length === 0) return;
-  node.description = others.join(" ");
-  node.tags = [...splitTechnologies(others[0] ?? "").filter(namesProduct), ...(node.tags ?? [])].slice(0, 20);
+  const lines = parseLabelLines(label);
+  if (lines.length === 0 && !node.isGroup) return;
+  const title = joinLabelLines(lines);
+  // A group shows only its title.
+  const isTitle = node.isGroup && title.length <= maxNameLength;
+  const { name, below } = isTitle ? { name: title, below: [] } : splitName(lines);
+  const { technology, tags = [] } = readProducts(name, below);
+  node.name = name;
+  node.subtitle = below.join("\n");
+  node.technology ??= technology;
+  node.tags = [...tags, ...(node.tags ?? [])].slice(0, 20);
 }
 
 const shapeKinds: PatternTable<ShapeKind> = [

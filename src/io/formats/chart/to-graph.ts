@@ -1,15 +1,17 @@
 import { limits } from "#src/core/design/limits.ts";
-import { addTo, definedFields } from "#src/core/util/collections.ts";
+import { addTo, definedFields, groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { readSizes, withoutCount } from "../drawing/read-sizes.ts";
 import type { Chart, ChartNode } from "./chart.ts";
 import { parseIconName } from "./parse-icon-name.ts";
+import { maxNameLength } from "./split-name.ts";
 
 const legendTitle = /(?:^| )(?:legende?|leyenda|légende|легенда)$|^key$|^[图圖]例$|^凡例$/i;
 
 /** Converts a parsed chart to a graph, and resolves the groups that only serve the layout or stand for one component. */
 export function toGraph(chart: Chart): ImportedGraph {
+  qualifyEqualNames(chart);
   const connections = toConnections(chart);
   const connected = new Set(connections.flatMap(({ source, target }) => [source, target]));
   const ancestors = new Map([...chart.nodes.values()].map((node) => [node, chart.groupsAround(node)]));
@@ -31,10 +33,11 @@ export function toGraph(chart: Chart): ImportedGraph {
       const isLegend = [node, ...above].some((group) => group.isGroup && legendTitle.test(group.name));
       const skipped = isLegend && node.kind === undefined ? "Part of the legend" : node.skipped;
       const store = above.find(({ shapeKind }) => shapeKind !== undefined);
-      const { key, at, kind, technology, description, settings, shape } = node;
+      const { key, at, kind, technology, subtitle, settings, shape } = node;
+      const description = isGroup ? joinNonEmpty([subtitle, node.description], "\n") : node.description;
       // A deployment node, such as "web x4", sizes the only component that it runs.
       const hosts = above.filter((group) => members.get(group)?.length === 1).map(({ name }) => name);
-      const label = [node.name, technology, ...hosts, description].join("\n");
+      const label = [node.name, subtitle, technology, ...hosts, description].join("\n");
       const sizes = node.sizes ?? (isGroup || kind !== undefined ? undefined : readSizes(label));
       const clues = {
         shapeKind: store?.shapeKind,
@@ -49,7 +52,7 @@ export function toGraph(chart: Chart): ImportedGraph {
         at,
         name: kind === undefined ? withoutCount(name, sizes) : name,
         ...(isGroup ? { isGroup } : kind === undefined ? { clues } : technology && { hints: [technology] }),
-
+        ...(subtitle && !isGroup && { subtitle }),
         ...(description && { description }),
         ...definedFields({ parent: parent?.key, kind, skipped, sizes, settings, shape }),
       };
@@ -65,6 +68,19 @@ export function toGraph(chart: Chart): ImportedGraph {
     views,
     warnings,
   };
+}
+
+/** Results show only names, so "Lambda⏎Resize" beside "Lambda⏎Notify" needs its second line in the name. */
+function qualifyEqualNames({ nodes, isExport }: Chart): void {
+  if (isExport) return;
+  for (const namesakes of groupBy(nodes.values(), ({ name }) => name).values()) {
+    const qualifiers = new Set(namesakes.map(({ subtitle = "" }) => subtitle.split("\n")[0]));
+    for (const node of qualifiers.size > 1 ? namesakes : []) {
+      const [qualifier, ...below] = node.subtitle?.split("\n") ?? [];
+      const name = `${node.name} (${qualifier})`;
+      if (qualifier && name.length <= maxNameLength) Object.assign(node, { name, subtitle: below.join("\n") });
+    }
+  }
 }
 
 function toConnections({ nodes, connections }: Chart): readonly ImportedConnection[] {

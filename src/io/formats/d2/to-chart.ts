@@ -45,7 +45,7 @@ export function toChart(tree: ShapeTree): Chart {
     node.name = shape.id || parseIconName(icon);
     node.tags = [parseIconName(icon)];
     setLabel(node, label);
-    node.description ??= parseLabel(tree.get(shape, "tooltip") ?? "");
+    node.description = parseLabel(tree.get(shape, "tooltip") ?? "");
     setShape(node, isDatabase(shape) ? "database" : form);
     node.isExternal = /external|third.?party/i.test(shape.attributes.get("class") ?? "");
     if (/\b(?:aws|amazon|azure|gcp)/i.test(icon.slice(icon.lastIndexOf(".com/") + 1))) node.icon = icon;

@@ -232,6 +232,7 @@ test.each([
   ["Amazon\nAPI\nGateway", "Amazon API Gateway", []],
   ["SQS /\nRabbitMQ", "SQS / RabbitMQ", []],
   ["Orders\n\nCloud SQL", "Orders (Cloud SQL)", []],
+  ["Clients\nAndroid/API", "Clients (Android/API)", []],
   ["«service»\nBilling", "Billing", []],
   ["Web app\n[Container: React]\n\nShows the catalog", "Web app", ["[Container: React]", "Shows the catalog"]],
   ["user-service\nroles, sessions\nJWT", "user-service", ["roles, sessions", "JWT"]],

@@ -31,7 +31,9 @@ export function readSizes(label: string): ImportedSizes | undefined {
       return isProse ? {} : { ...(count && index === 0 && { instances: count.instances }), ...amounts };
     })
     .reduce(mergeAmounts, {});
-  const sizeFacts = facts.filter(({ key, isPair }) => sizeFact.test(key) && !isPair);
+  // In "2 vCPU / 4 GB", the vCPUs show that the bytes are the machine's.
+  const hasCpus = facts.some(({ key }) => key === "cpusPerInstance");
+  const sizeFacts = facts.filter(({ key, isPair }) => (sizeFact.test(key) || (hasCpus && key === "size")) && !isPair);
   const labeled = nonEmpty(definedFields({ partitions, replicas, hitRatio, facts: nonEmpty(sizeFacts) }));
   // "x86" and "x64" are architectures, and "x509" is a certificate.
   const count = /\bx(?:86|64|509|26[45])\b/i.test(label) && label.includes(`x${instances}`) ? undefined : instances;

@@ -1,6 +1,6 @@
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
+import { joinLabelLines, namesProduct } from "../../text-syntax/name-qualifiers.ts";
 
 interface SplitLabel {
   readonly name: string;
@@ -19,6 +19,10 @@ const startsOpen = /^(?:[&/+] |(?:and|for|of) )/;
 const typeNoun = /^(?:api|service|server|function|module|gateway|worker|queue|cluster)s?$/i;
 const isPlain = (line: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} &/+.'’_-]*(?:\(s\))?$/u.test(line);
 
+/** Returns true if a line break falls inside a phrase, as in "Amazon⏎S3" and "SQS /⏎RabbitMQ". */
+export const breaksPhrase = (previous: string, line: string): boolean =>
+  !/^[[(•*-]/.test(line) && (endsOpen.test(previous) || startsOpen.test(line));
+
 /** Separates a shape's name, which can be wrapped over several lines, from the text below it. */
 export function splitLabel(label: string): SplitLabel {
   const lines: string[] = [];
@@ -29,11 +33,7 @@ export function splitLabel(label: string): SplitLabel {
     if (line === "") firstParagraph = Math.min(firstParagraph, lines.length);
     // A UML stereotype, such as «service», precedes the name.
     else if (lines.length === 0 && /^(?:«.*»|<<.*>>)$/.test(line) && label.trim() !== row.trim()) continue;
-    else if (
-      previous !== "" &&
-      !/^[[(•*-]/.test(line) &&
-      (endsOpen.test(previous) || startsOpen.test(line) || typeNoun.test(line))
-    ) {
+    else if (previous !== "" && (breaksPhrase(previous, line) || typeNoun.test(line))) {
       lines[lines.length - 1] = `${previous}${/\S-$/.test(previous) ? "" : " "}${line}`.slice(0, limits.labelLength);
       if (firstParagraph === lines.length) firstParagraph = Number.POSITIVE_INFINITY;
     } else lines.push(line);
@@ -52,10 +52,12 @@ export function splitLabel(label: string): SplitLabel {
     : { name, details };
 }
 
-/** In "Redis auth⏎Login sessions", the second line would hide the type that the first one gives. */
-export function hidesType(lines: readonly string[]): boolean {
-  const arePhrases = lines.every((line) => countWords(line) > 1);
-  return arePhrases && parseName(lines.join(" ")).kind === null && parseName(lines[0] ?? "").kind !== null;
+/** In "Redis auth⏎Login sessions" and "Clients⏎Web/API", the second line would hide the first one's type. */
+function hidesType(lines: readonly string[]): boolean {
+  const [first, joined] = [parseName(lines[0] ?? "").kind, parseName(lines.join(" ")).kind];
+  if (first === null || joined === first) return false;
+  const isList = /[/+&]/.test(lines[1] ?? "");
+  return (isList && !namesProduct(lines[1] ?? "")) || (joined === null && lines.every((line) => countWords(line) > 1));
 }
 
 /** Matches a heading such as "Requirements", or an estimate such as "2M DAU". */

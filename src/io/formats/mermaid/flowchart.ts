@@ -192,7 +192,7 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
       return { label: parseLabel(removeQuotes(label)), isDashed: operator.includes("."), isUndirected };
     }
     // Other authors use these links for emphasis, so they have a meaning only in Plimsoll's exports.
-    const { name, clauses } = splitExportedLabel(removeQuotes(label));
+    const { name, clauses } = splitExportedLabel(removeQuotes(label).replaceAll("<br>", " "));
     if (operator === "-.-o") return { label: name, isDisplayOnly: true };
     const mode = operator === "-.->" ? "asynchronous" : operator === "==>" ? "replication" : undefined;
     return { label: name, settings: { ...(mode && { mode }), ...readConditions(clauses) } };
@@ -205,8 +205,8 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
     if (label !== undefined && !node.isGroup) {
       node.at = at;
       if (chart.isExport) {
-        const { name, clauses } = splitExportedLabel(label);
-        Object.assign(node, { name }, readCaption(clauses));
+        const { name, subtitle, clauses } = splitExportedLabel(label);
+        Object.assign(node, { name, subtitle }, readCaption(clauses));
       } else setLabel(node, label);
     }
     if (icon !== undefined) node.tags = [parseIconName(icon), ...(node.tags ?? []).slice(0, 9)];
@@ -221,9 +221,9 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
     for (const node of circles) if (!targets.has(node.key)) node.fallbackKind = "client";
     const calls = chart.connections.filter(({ isDashed, isUndirected }) => !isDashed && !isUndirected);
     const busy = new Set(calls.flatMap(({ source, target }) => [source, target]));
-    for (const { key, name, description = "", isGroup } of notes) {
+    for (const { key, name, subtitle = "", isGroup } of notes) {
       if (isGroup || busy.has(key) || name === key) continue;
-      chart.addNote(`${name}\n${description}`);
+      chart.addNote(`${name}\n${subtitle}`);
       chart.nodes.delete(key);
     }
     const { 0: first, length: count } = skippedLines;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
   componentsOf,
@@ -10,6 +11,7 @@ import {
   listComponents,
   listConnections,
   pagesOf,
+  pasteMermaid,
   warningsOf,
 } from "#tests/support/io/charts.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
@@ -53,11 +55,37 @@ describe("flowchart", () => {
     ["a[/Topic/]", "Topic: pub-sub"],
     ['a@{ shape: h-cyl, label: "Orders {new}" }', "Orders {new}: queue"],
     ['a@{ icon: "logos:mongodb", label: "Orders DB" }', "Orders DB: document-store"],
-    ["a[Booking Service<br/>MySQL]", "Booking Service (MySQL): service"],
+    ["a[Booking Service<br/>MySQL]", "Booking Service: service"],
+    ["a[billing-service<br/>Invoices, tax, queue]", "billing-service: service"],
+    ["a[Checkout<br/>Cart, tax, cache]", "Checkout: undecided"],
+    ["a[Customers<br/>Android/Web/API]", "Customers: client"],
+    ["a[Jobs<br/>Amazon SQS]", "Jobs: queue"],
+    ["a[Database<br/>Primary, MongoDB]", "Database: document-store"],
+    ["a[Flask<br/>Response cache]", "Flask: service"],
+    ["a[API<br/>Gateway]", "API Gateway: api-gateway"],
+    ["a[User<br/>Profile Service]", "User Profile Service: service"],
+    ["a[Redis<br/>Job Queue]", "Redis Job Queue: queue"],
     ["a[Image provider<br/>(nginx)]", "Image provider (nginx): reverse-proxy"],
     ['a[("postgres://app:hunter2@db")]', "postgres://db: relational-database"],
   ])("names and types %s", (body, component) => {
     expect(componentsOf(flowchart(body))).toEqual([component]);
+  });
+
+  test("shows a label's later lines on the card, and reads their sizes", () => {
+    const chart = flowchart('api --> db[("MySQL<br/>0.5 vCPU / 512MB<br/>:3306")]');
+    for (const { design } of [importChart(chart), pasteMermaid(chart, emptyDesign())])
+      expect(design.nodes.get("mysql")).toMatchObject({
+        description: "0.5 vCPU / 512MB\n:3306",
+        size: { height: expect.any(Number) },
+        settings: { cpusPerInstance: 0.5, ramBytes: expect.any(Number) },
+      });
+  });
+
+  test("tells equal names apart by their second lines", () => {
+    expect(componentsOf(flowchart("a[Lambda<br>Resize] --> b[Lambda<br>Notify]"))).toEqual([
+      "Lambda (Resize): serverless-function",
+      "Lambda (Notify): serverless-function",
+    ]);
   });
 
   test("types a plain box by its connections", () => {

@@ -43,6 +43,12 @@ test.each(sampleOf(templates, 5).map(({ id }) => id))(
   },
 );
 
+test("keeps a description through Mermaid", () => {
+  const design = open("a.mmd", 'flowchart LR\na["Orders API<br>Carts, #lt;cache#gt;<br>:8080"] --> Postgres');
+  const reopened = open("b.mmd", writeMermaid(design, catalog, null) ?? "");
+  expect(reopened.nodes.get("orders-api")).toMatchObject({ kind: "service", description: "Carts, <cache>\n:8080" });
+});
+
 test("reads a chart from a version that didn't write types in labels", () => {
   const chart = 'flowchart LR\n%% Exported from Plimsoll\nn0["API<br><small>4 instances</small>"]\nclass n0 service';
   expect(open("a.mmd", chart).nodes.get("api")).toMatchObject({ name: "API", settings: { instances: 4 } });

@@ -56,7 +56,7 @@ export function writeMermaid(
     }
     const details = [labelNode(node).details, hasMetrics ? formatLoad(design, index.nodes.get(node.id)) : ""];
     const [open, close] = node.shape === undefined ? shapeOf(kind) : plainShapes[node.shape];
-    lines.push(`${indent}${id}${open}${formatLabel(name, details)}${close}`);
+    lines.push(`${indent}${id}${open}${formatLabel(name, details, node.description)}${close}`);
   }
   for (const edge of visible.edges.values()) {
     const { name = "" } = edge;
@@ -88,9 +88,10 @@ function formatLoad(design: Design, node: NodeHeadline | undefined): string {
   return describeUtilization(design, node);
 }
 
-function formatLabel(name: string, details: readonly string[]): string {
+function formatLabel(name: string, details: readonly string[], description = ""): string {
   const small = escapeLabel(joinDetails(...details));
-  const lines = [escapeLabel(name), small === "" ? "" : `<small>${small}</small>`];
+  const text = [name, ...description.split("\n")].map(escapeLabel);
+  const lines = [...text, small === "" ? "" : `<small>${small}</small>`];
   return `"${joinNonEmpty(lines, "<br>") || " "}"`;
 }
 

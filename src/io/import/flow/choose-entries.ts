@@ -83,6 +83,23 @@ export function chooseEntries(
   return roots.filter((node, index) => forwards(node) || (sizes[index] ?? minSize) >= minSize);
 }
 
+/** Returns true if traffic could plausibly enter somewhere other than at the client's only target. */
+export function hasSeveralEntries(
+  client: SketchNode,
+  unreached: Nodes,
+  accessOf: (node: SketchNode) => Access | undefined,
+): boolean {
+  const [entry, second] = targetsOf(client);
+  if (entry === undefined || second !== undefined) return second !== undefined;
+  const isEntryPublic = accessOf(entry)?.from === "public";
+  const isOpen: Test = (node) => {
+    const from = accessOf(node)?.from;
+    if (from === "public") return true;
+    return isUncalled(node) && (from === undefined || (from === "private" && !isEntryPublic));
+  };
+  return unreached.some((node) => takesRequests(node) && isOpen(node) && (isConnected(node) || !isConnected(entry)));
+}
+
 /** Returns the nodes that no other leads to. In a cycle, that's the one whose type is closest to the clients. */
 function outermost(nodes: Nodes, next: (node: SketchNode) => Nodes): Nodes {
   const [outer, behind] = [new Set(nodes), new Set<SketchNode>()];

@@ -46,19 +46,13 @@ export class FlowGraph {
     return [...this.nodes.values()].filter(({ component }) => !component.isGroup && !component.skipped);
   }
 
-  addNode(component: ImportedComponent): void {
+  addNode(component: ImportedComponent): FlowNode {
     const { kind, product } = resolveKind(component);
     const { name } = component;
     const tier = tierOfKind(kind, name);
-    this.nodes.set(component.key, {
-      component: { ...component },
-      name,
-      kind,
-      tier,
-      product,
-      outgoing: [],
-      incoming: [],
-    });
+    const node: FlowNode = { component: { ...component }, name, kind, tier, product, outgoing: [], incoming: [] };
+    this.nodes.set(component.key, node);
+    return node;
   }
 
   addCall(connection: ImportedConnection): void {

@@ -129,6 +129,54 @@ test("a service and its worker share the stores whose addresses are only in thei
   expect(callsOf(importText("a.yaml", text))).toEqual(["redis > worker", "shop > db", "shop > redis", "worker > db"]);
 });
 
+describe("a store that only a telemetry tool calls", () => {
+  const api = "api: {build: ., ports: [80], depends_on: [db]}";
+
+  test.each([
+    [
+      "a.yaml",
+      compose(
+        api,
+        "db: {image: mysql}",
+        "jaeger: {image: jaegertracing/all-in-one, depends_on: [es]}",
+        "es: {image: elasticsearch}",
+      ),
+    ],
+    ["a.mmd", "flowchart LR\nUsers --> API --> MySQL\nLogstash --> es[Elasticsearch]"],
+  ])("gets no requests in %s", (path, text) => {
+    const built = importText(path, text);
+    expect(callsOf(built).filter((call) => call.startsWith("api"))).toHaveLength(1);
+    expect(built.preview).toMatchObject({ skipped: [], coverage: { unreached: [] } });
+  });
+
+  test("is the application's database if it has no other", () => {
+    const text = compose(
+      "api: {build: ., ports: [80]}",
+      "db: {image: mysql}",
+      "grafana: {image: grafana/grafana, depends_on: [db]}",
+    );
+    expect(callsOf(importText("a.yaml", text))).toContain("api > db");
+  });
+});
+
+test("a Redis that's a cache and a job queue keeps both roles", () => {
+  const text = compose(
+    "shop: {build: ., ports: [80], environment: {CACHE_HOST: valkey, QUEUE_HOST: valkey, DB_HOST: db}}",
+    "blog: {build: ., ports: [81], environment: {CACHE_HOST: valkey, DB_HOST: db}}",
+    "worker: {build: ., environment: {QUEUE_HOST: valkey}}",
+    "db: {image: postgres}",
+    "valkey: {image: valkey/valkey}",
+  );
+  const built = importText("a.yaml", text);
+  expect(["valkey", "valkey-cache"].map((id) => built.design.nodes.get(id)?.kind)).toEqual(["queue", "cache"]);
+  expect(callsOf(built).filter((call) => call.includes("valkey"))).toEqual([
+    "blog > valkey-cache",
+    "shop > valkey",
+    "shop > valkey-cache",
+    "valkey > worker",
+  ]);
+});
+
 test("a worker that polls a queue in a sequence diagram consumes from it", () => {
   const text = "sequenceDiagram\nUsers->>API: order\nAPI->>Queue: publish\nWorker->>Queue: poll";
   expect(callsOf(importText("a.mmd", text))).toEqual(["api > queue", "queue > worker"]);

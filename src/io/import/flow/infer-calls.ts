@@ -1,9 +1,10 @@
 import { findMissingCalls } from "#src/core/inference/find-missing-calls.ts";
-import { hasTier, isApplication } from "#src/core/inference/tiers.ts";
+import { isApplication } from "#src/core/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { findConsumers } from "./find-consumers.ts";
 import { type FlowGraph, isActiveCall } from "./flow-graph.ts";
 import { reviewCalls, sample, skipSharedCalls } from "./review-calls.ts";
+import { splitSharedRedis } from "./split-shared-redis.ts";
 
 const readLabel = /\b(?:reads?|lookups?|quer(?:y|ies)|fetch(?:es)?)\b/i;
 
@@ -17,6 +18,7 @@ export function inferCalls(flow: FlowGraph): void {
     addMissingCalls(flow);
   }
   if (!flow.source.isExport) findConsumers(flow, true);
+  if (flow.isDeployment) splitSharedRedis(flow);
 }
 
 /** An arrow from a data store that's labeled as a read shows the data's direction, if other calls give both ends work. */
@@ -34,15 +36,15 @@ export function reverseReads(flow: FlowGraph): void {
 
 /** Adds the calls whose addresses are only in the application's code or image. */
 function addMissingCalls(flow: FlowGraph): void {
-  // A load generator or a metrics agent doesn't show how users' requests arrive.
+  // A load generator doesn't show how users' requests arrive.
   const components = flow.active
-    .filter((node) => !hasTier(node, "client", "telemetry"))
+    .filter((node) => node.tier !== "client")
     .map(({ name, kind, tier, component: { key, parent, access, consumerEvidence } }) => ({
       id: key,
       name,
       kind,
       parent,
-      tier: consumerEvidence ? "worker" : tier,
+      tier: consumerEvidence && tier !== "telemetry" ? "worker" : tier,
       access: access?.from,
     }));
   const calls = flow.calls

@@ -1,9 +1,13 @@
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { createSketch, depthsFrom, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
 import { tierOfKind } from "#src/core/inference/tiers.ts";
 import { indexById, unique } from "#src/core/util/collections.ts";
 import type { AppliedLayer } from "../apply-layer.ts";
 import { rankOf } from "../evidence.ts";
+import type { ImportedComponent } from "../imported-graph.ts";
+import { hasSeveralEntries } from "./choose-entries.ts";
+
+type Components = ReadonlyMap<string, ImportedComponent>;
 
 /**
  * Marks the parts of the flow that the import chose, so that results carry a caveat until the user confirms them.
@@ -14,16 +18,19 @@ export function markGuessedFlow(
   design: Design,
   start: Design,
   links: AppliedLayer["links"],
+  components: Components,
   isDrawing: boolean,
 ): Design {
   const isClient = (id: string): boolean => roleOf(design.nodes.get(id)?.kind ?? "") === "source";
+  const undecided = findUndecidedClients(design, components);
   const edges = [...design.edges.values()].map((edge): DesignEdge => {
     if (start.edges.has(edge.id)) return edge;
     const { connection: call, source } = links.get(edge.id) ?? {};
     // Only a declaration or the caller's own address states a call, and an arrow that the import reversed is a guess.
     const isExplicit = call && !call.guess && !call.isShared && rankOf(call) <= 1 && source?.node.id !== edge.target;
     if (!isClient(edge.source)) return isExplicit ? edge : { ...edge, unconfirmed: "call" };
-    return { ...edge, unconfirmed: isDrawing && isExplicit ? "shares" : "entry" };
+    const isChosen = undecided.has(edge.source) && !(isDrawing && isExplicit);
+    return { ...edge, unconfirmed: isChosen ? "entry" : "shares" };
   });
   // A schedule's journey has `imported`, because the source states its rate.
   const rated = [...design.journeys.values()].filter(
@@ -40,4 +47,15 @@ export function markGuessedFlow(
     return isSettled ? node : { ...node, unconfirmed: "caller" };
   });
   return { ...design, nodes: indexById(nodes), edges: indexById(edges) };
+}
+
+/** Returns the IDs of the clients that have several plausible entries. */
+function findUndecidedClients(design: Design, components: Components): ReadonlySet<string> {
+  const nodes = [...createSketch(design, [...design.journeys.values()], { keepsGuesses: true }).nodes.values()];
+  const clients = nodes.filter(({ role }) => role === "source");
+  const reached = depthsFrom(clients);
+  const unreached = nodes.filter((node) => !reached.has(node));
+  const accessOf = ({ record }: SketchNode) => components.get(record.id)?.access;
+  const undecided = clients.filter((client) => hasSeveralEntries(client, unreached, accessOf));
+  return new Set(undecided.map(({ record }) => record.id));
 }
