@@ -7,8 +7,10 @@ import { ImportDialog, type UpdateOffer } from "#src/editor/import/import-dialog
 import { createImportDraft, type ImportDraftOptions } from "#src/editor/import/import-draft.ts";
 import { fileNameOf } from "#src/editor/import/import-text.ts";
 import type { NoticeAction, Session } from "#src/editor/session/session.ts";
+import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { readHostedRoom } from "../collaboration/hosted-rooms.ts";
+import { currentSession } from "../services.ts";
 import type { UpdateTarget } from "./find-update-target.ts";
 import type { ImportHost } from "./import-host.ts";
 import { listInputFiles } from "./list-input-files.ts";
@@ -41,6 +43,7 @@ export async function openPreview(host: ImportHost, { target, ...options }: Prev
     if (target === null || !(isUpdate || canFill())) host.onAdd(built.design);
     else if (!applyToOpenDesign(target.session, `${isUpdate ? "Update from" : "Import"} ${name}`, built.design)) return;
     else if (isUpdate) target.session.notify("info", `Updated the design from ${name}.`, undoAction(target.session));
+    if (!isUpdate && hasTraffic(built.design)) offerToTrace(host, name);
   }
 
   const hide = host.show(
@@ -57,6 +60,18 @@ export async function openPreview(host: ImportHost, { target, ...options }: Prev
   // The Back button closes the open design.
   if (target !== null) addEventListener("hashchange", close);
   return null;
+}
+
+/** A new design's session opens after the toast appears, so the action looks it up. */
+function offerToTrace(host: ImportHost, name: string): void {
+  host.showToast({
+    message: `Imported ${name}. If a route is wrong, trace it.`,
+    actionLabel: "Trace path",
+    onAction: () => {
+      const session = currentSession();
+      if (session !== null) startTracing(session);
+    },
+  });
 }
 
 /** An import fills an empty design, which would otherwise be left behind. */

@@ -2,10 +2,11 @@ import { X } from "lucide-react";
 import { type JSX, Suspense } from "react";
 import { capitalize } from "#src/core/util/format.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
 import { type BlastRadius, blastRadiusSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { closeQuestion } from "#src/editor/ui-store/open-question.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
@@ -15,6 +16,10 @@ import { JourneyBar } from "./journey/journey-bar.tsx";
 import { useViewActions } from "./views/use-view-actions.ts";
 
 const ViewTabs = lazyComponent(async () => (await import("./views/view-tabs.tsx")).ViewTabs, FailedOverlay);
+const TraceBar = lazyComponent(
+  async () => (await import("./journey/trace-bar.tsx")).TraceBar,
+  () => <FailedOverlay />,
+);
 
 /** The bars above the diagram that name its views, its highlighted journey, and its what-if marks. */
 export function CanvasBars(): JSX.Element | null {
@@ -22,7 +27,8 @@ export function CanvasBars(): JSX.Element | null {
   const hasViews = useSession(({ diagram }) => diagram.views.size > 0);
   const highlight = useUi(journeyHighlightSlice);
   const isPresenting = useUi(presentationSlice, (presentation) => presentation !== null);
-  const [isSequenceOpen, selectedId] = [useUi(isSequenceOpenSlice), useUi(selectedJourneySlice)];
+  const [isSequenceOpen, selectedId] = [useUi(isSequenceOpenSlice), useSelectedRow()];
+  const trace = useUi(traceSlice);
   const journeyId = isSequenceOpen ? selectedId : (highlight?.journeyId ?? null);
   // An interview's marks have no title, because its conversation explains them.
   const marks = useUi(blastRadiusSlice, (blast) => (blast?.title ? blast : null));
@@ -32,7 +38,8 @@ export function CanvasBars(): JSX.Element | null {
       <Suspense fallback={<div className={styles["tabsSpace"]} />}>
         {hasViews && !isSequenceOpen && <ViewTabs />}
       </Suspense>
-      {journeyId !== null && <JourneyBar journeyId={journeyId} path={highlight?.path ?? null} />}
+      <Suspense>{trace && <TraceBar trace={trace} />}</Suspense>
+      {journeyId !== null && trace === null && <JourneyBar journeyId={journeyId} path={highlight?.path ?? null} />}
       {marks && <MarkLegend {...marks} />}
     </div>
   );

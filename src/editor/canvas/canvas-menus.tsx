@@ -53,6 +53,7 @@ const nodeActions = [
 const edgeActions = [
   "toggle-journey-connection",
   "rename",
+  "set-connection-rate",
   "turn-edge",
   "drawn-only",
   "join-call",

@@ -7,6 +7,7 @@ import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import type { Guide } from "./alignment.ts";
 import type { Detail, ScreenSize } from "./detail-levels.ts";
 import type { Routes } from "./edges/edge-routes.ts";
+import type { JourneyRate } from "./journey/journey-rates.ts";
 import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
 import type { Expansion } from "./shards/expand-nodes.ts";
 
@@ -57,6 +58,10 @@ export interface CanvasState {
   readonly routes: Routes;
   /** Edge label positions, computed by `syncEdgeLabels`. */
   readonly labels: ReadonlyMap<string, LabelPlacement<LabelShape>>;
+  /** The selected journey's rates by edge ID, computed by `syncEdgeLabels`. */
+  readonly journeyRates: ReadonlyMap<string, JourneyRate>;
+  /** ID of the edge whose rate is being edited. */
+  readonly rateEditorId: string | null;
   /** Horizontal offsets that move container titles away from crossing edges, computed by `syncContainerTitles`. */
   readonly titleShifts: ReadonlyMap<string, number>;
   readonly detail: Detail;
@@ -103,6 +108,8 @@ export const emptyCanvas: CanvasState = {
   expansion: null,
   routes: new Map(),
   labels: new Map(),
+  journeyRates: new Map(),
+  rateEditorId: null,
   titleShifts: new Map(),
   detail: "full",
   unitsPerPixel: 1,

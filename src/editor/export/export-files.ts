@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { withStoredProducts } from "#src/core/inference/current-products.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -192,7 +193,7 @@ export function renderDiagramSvg(
   const { theme, background = defaultBackground(theme), hasTitle, hasLegend, hasJourney } = image;
   if (sequence !== null) {
     const showMetrics =
-      shouldShowMetrics(state) && report?.journeys.some(({ flow }) => flow?.sequence === sequence) === true;
+      shouldShowMetrics(state) && findRow(report?.journeys, sequence.journey)?.flow?.sequence === sequence;
     return renderJourneySvg(design, sequence, {
       theme,
       background,

@@ -2,23 +2,26 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, recordName } from "#src/core/design/names.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
+import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 
 /** Returns the selected journey's sequence, without latencies if they're hidden or outdated. */
 export function selectedSequence(session: Session): JourneySequence | null {
-  const journeyId = uiStore(session).get(selectedJourneySlice);
+  const journeyId = selectedRowOf(session);
   if (journeyId === null) return null;
   const state = session.getState();
   const report = shouldShowMetrics(state) && state.reportRevision === state.modelRevision ? state.report : null;
-  return findById(report?.journeys, journeyId)?.flow?.sequence ?? traceSequence(state.design, catalog, journeyId);
+  const solved = findRow(report?.journeys, journeyId)?.flow?.sequence;
+  return solved ?? traceSequence(designWithRow(state.design, journeyId), catalog, journeyId);
 }
 
 /** Returns null while the editor shows the diagram. */

@@ -7,6 +7,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { withSideCalls } from "#src/core/editing/journeys/implied-calls.ts";
 import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { passageOf } from "#src/core/editing/journeys/route-paths.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
@@ -18,7 +19,6 @@ import { findById, getOrCreate, groupBy, idsOf, sumBy, unique } from "#src/core/
 import { sameJson } from "#src/core/util/same-json.ts";
 import { edgesToReplica } from "../text-syntax/connect-hops.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
-import { withSideCalls } from "../text-syntax/implied-calls.ts";
 import { toLabel } from "./build-nodes.ts";
 import type { ImportedSequence } from "./imported-graph.ts";
 import { type Operation, operationOfText } from "./operation-verbs.ts";

@@ -5,12 +5,12 @@ import type { Operation } from "#src/core/compile/resolve/read-write-operations.
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
+import type { CallFields } from "#src/core/editing/journeys/implied-calls.ts";
 import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { getOrCreate, groupBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Hop } from "./connect-hops.ts";
-import type { CallFields } from "./implied-calls.ts";
 
 /** Calls to a component, and the steps that are written under them. */
 export interface Visit {

@@ -2,6 +2,16 @@ import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
+import {
+  bypassesCache,
+  type CallFields,
+  labelFields,
+  sideEdges,
+  toCallFields,
+  withImpliedFields,
+  withSideCalls,
+  withTypedShares,
+} from "#src/core/editing/journeys/implied-calls.ts";
 import { addPassage, passageOf } from "#src/core/editing/journeys/route-paths.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { leadToCopies, picksPaths, routableEdges } from "#src/core/paths/pass-through-path.ts";
@@ -23,16 +33,6 @@ import { addStep, listVisits, mergeVisits, visitCounter } from "./block-visits.t
 import { directEdge, type Hop } from "./connect-hops.ts";
 import { referringFacts, resolveNames } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
-import {
-  bypassesCache,
-  type CallFields,
-  carriedFields,
-  labelFields,
-  sideEdges,
-  toCallFields,
-  withSideCalls,
-  withTypedShares,
-} from "./implied-calls.ts";
 import type { TextRange, Warn } from "./parsed-text.ts";
 
 /** A route's call, with the arrow that it comes from. */
@@ -250,36 +250,14 @@ function callsOfHop(block: Block, hop: Hop): readonly PlacedCall[] {
         : [];
   if (first.length === 0)
     warn({ at, text: "This connection is a fallback or replication, so the route doesn't list it." });
-  const isExternal = roleOf(design.nodes.get(target)?.kind ?? "") === "external";
-  return first.map(({ calls: share, ...call }) => {
-    const edge = exactCallers.has(source) ? undefined : design.edges.get(call.edge);
-    const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
-    const cache = of !== undefined && fields.condition === undefined && { of };
-    const percentage = edge === undefined ? undefined : (fields.calls ?? carried.calls);
-    const isFetch = isExternal && edge !== undefined && (fields.condition ?? carried.condition) === "miss";
-    return {
-      ...call,
-      at,
-      // A write would make this call after a hit too, which is right only for the data store behind the cache.
-      ...(isFetch && journey.operation === "write" && { operation: "read" }),
-      // A percentage is a share of all requests, so it replaces a route's default of reading a store on a miss.
-      ...(percentage !== undefined &&
-        percentage < 1 &&
-        isBesideCache(design, source, call.edge) && { condition: "always" }),
-      ...carried,
-      ...cache,
-      ...fields,
-      ...(share !== undefined && { calls: share * (fields.calls ?? 1) }),
-    };
+  const calls = withImpliedFields(design, journey, {
+    source,
+    target,
+    first,
+    fields,
+    isExact: exactCallers.has(source),
   });
-}
-
-function isBesideCache(design: Design, caller: string, edgeId: string): boolean {
-  const edges = routableEdges(design, caller);
-  const { source, target } = edges.find(({ edge }) => edge.id === edgeId) ?? {};
-  return (
-    source?.kind.role === "server" && target?.kind.category === "data" && edges.some(({ cache }) => cache !== null)
-  );
+  return calls.map((call) => ({ ...call, at }));
 }
 
 function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {

@@ -6,6 +6,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
+import { leadingOperation, reachedNodes, withUnusedAsyncCalls } from "#src/core/editing/journeys/implied-calls.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
@@ -14,7 +15,6 @@ import { definedFields, getOrCreate, groupBy, indexById, lookUpAll } from "#src/
 import type { Hop } from "./connect-hops.ts";
 import { setFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
-import { leadingOperation, reachedNodes, withUnusedAsyncCalls } from "./implied-calls.ts";
 import { listBlockCalls, listExactCalls } from "./list-block-calls.ts";
 import { journeysNamed, similarJourneyName } from "./parse-journey-header.ts";
 import type { ParsedJourney, ParsedText, TextError, Warn } from "./parsed-text.ts";

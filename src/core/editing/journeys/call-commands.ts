@@ -102,7 +102,7 @@ function routersFor(design: Design, journeyId: string, neighbor: RouteCall): rea
 }
 
 /** Adds a connection that only routes use. */
-function connect(design: Design, { callerId }: Caller, source: string, target: string): CommandResult {
+export function connect(design: Design, { callerId }: Caller, source: string, target: string): CommandResult {
   // A balancer would otherwise take a different service for a copy of its other targets.
   const isSeparate = source !== callerId && kindOfNode(design, catalog, source)?.balancesTargets === true;
   const settings = { calls: {}, ...(isSeparate && { targetGroup: target }) };

@@ -14,8 +14,10 @@ import { type EdgeUse, edgeUsesOf, reachedBy } from "#src/core/metrics/edge-uses
 import { leadToCopies, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { isAlternative, routeThrough } from "#src/core/paths/route-through.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { asJourney } from "./as-journey.ts";
 import { listCalls, withOperation } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
 import { withReconnectedPaths } from "./route-paths.ts";
@@ -44,7 +46,7 @@ export function planConnectionToggle(
   const reject = (reason: string): ConnectionToggle => ({ action: null, reason });
   const edge = design.edges.get(edgeId);
   if (edge?.drawnOnly === true) return reject("This connection is display-only, so it carries no traffic.");
-  const [flow, edgeReport] = [itemById(report.journeys, journeyId)?.flow, itemById(report.edges, edgeId)];
+  const [flow, edgeReport] = [findRow(report.journeys, journeyId)?.flow, itemById(report.edges, edgeId)];
   if (!edge || !flow || !edgeReport) return reject("The analysis hasn't finished yet.");
   if (edgeReport.mode === "replication") return reject("Replication carries the writes of every journey.");
   if (edgeReport.condition === "fallback") return reject("This fallback is used only if another call fails.");
@@ -53,7 +55,8 @@ export function planConnectionToggle(
   if (edgeIds.has(edgeId)) return { action: "remove", journeyId, edgeId };
   if (!nodeIds.has(edge.source)) return reject(`${journeyName(design, journeyId)} doesn't reach ${caller} yet.`);
   if (edge.settings?.["weight"] === 0) return reject("This connection has a weight of 0, so it gets no traffic.");
-  if (isCalled(design, { journeyId, edgeId }))
+  const edited = asJourney(design, journeyId);
+  if (isCalled(edited.design, { journeyId: edited.journeyId, edgeId }))
     return reject(`The settings of ${caller} make this journey skip the connection.`);
   return { action: "add", journeyId, edgeId };
 }
@@ -127,6 +130,21 @@ export const setJourneyCalls: Command<JourneyEdge & { readonly count: number }> 
   );
   return finishRouteEdit(design, journeyId, listed);
 };
+
+/** Like `joiningJourney`, but a row first becomes a journey if it reaches the caller of a new connection. */
+export function joiningRow<Args>(command: Command<Args>, id: string): Command<Args> {
+  return (design, args) => {
+    if (design.journeys.has(id)) return joiningJourney(command, id)(design, args);
+    const drawn = command(design, args);
+    if (!drawn.ok) return drawn;
+    const row = asJourney(design, id);
+    const reached = reachedBy(row.design, row.journeyId);
+    const joins = [...drawn.value.edges.values()].some(
+      (edge) => !design.edges.has(edge.id) && reached.has(edge.source),
+    );
+    return joins ? joiningJourney(command, row.journeyId)(row.design, args) : drawn;
+  };
+}
 
 /**
  * Wraps a command so that the connections that it adds join a journey, if that journey reaches their callers.

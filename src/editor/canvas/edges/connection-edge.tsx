@@ -179,6 +179,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           route={route}
           isExpanded={selected || isCut || (isHovered && !isToggle)}
           edges={hasMetrics && !isCut ? [record] : []}
+          isSelected={selected}
           isAlert={state === "over" || isCut}
           isDimmed={isDimmed}
         />

@@ -17,6 +17,8 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
+import { type JourneyRate, showsRate } from "../journey/journey-rates.ts";
+import { RateButton } from "../journey/rate-button.tsx";
 import { Marks } from "../marks.tsx";
 import { EdgeLabelPortal } from "../portals.tsx";
 import { edgeReport } from "../report-by-id.ts";
@@ -35,6 +37,7 @@ interface EdgeLabelsProps extends LabelTextProps {
   readonly route: EdgeRoute;
   /** Shows `text` and the rate on one line, even if they don't fit. Keyboard focus does the same. */
   readonly isExpanded: boolean;
+  readonly isSelected?: boolean;
   readonly isAlert: boolean;
   readonly isDimmed: boolean;
 }
@@ -93,10 +96,20 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
   const { id } = edge;
   const placement = useCanvas((state) => shownLabel(state, id));
   const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
+  const isSingle = edges.length === 1 && edges[0]?.id === id;
+  const pill = useCanvas(({ journeyRates }) => (isSingle ? journeyRates.get(id) : undefined));
   if (placement === undefined && !isExpanded) return null;
+  // A label that appears on hover must not take the click that selects its connection.
+  const editedId = isSingle && (!isExpanded || props.isSelected === true) ? id : null;
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
   const lines = placement?.shape.lines.map((line) => (
-    <div key={line}>{line.startsWith(rateSlot) ? <LineWithRate text={line} edges={edges} /> : line}</div>
+    <span key={line} className={styles["labelLine"]}>
+      {pill || !line.startsWith(rateSlot) ? (
+        line.replace(rateSlot, formatRate(pill?.perSecond ?? null))
+      ) : (
+        <LineWithRate text={line} edges={edges} editedId={editedId} />
+      )}
+    </span>
   ));
   return (
     <>
@@ -112,10 +125,17 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
           style={labelStyle(props, placement, isExpanded)}
           data-label-of={id}
           data-state={isAlert ? "over" : undefined}
+          data-rate={pill && (pill.isSet ? "set" : "guess")}
           translate="no"
           dir="auto"
         >
-          {isExpanded ? <ExpandedText text={text} edges={edges} /> : lines}
+          {pill ? (
+            <RateButton edgeId={id}>{isExpanded ? withRate(text, pill) : lines}</RateButton>
+          ) : isExpanded ? (
+            <ExpandedText text={text} edges={edges} editedId={editedId} />
+          ) : (
+            lines
+          )}
         </div>
       </EdgeLabelPortal>
     </>
@@ -129,11 +149,31 @@ export function useTotalRate(edges: readonly DesignEdge[]): number | null {
   return useUi(blastRadiusSlice, (blast) => blast === null) ? (simulated ?? analyzed) : null;
 }
 
-function LineWithRate({ text, edges }: LabelTextProps): string {
-  return text.replace(rateSlot, formatRate(useTotalRate(edges)));
+interface RateTextProps extends LabelTextProps {
+  /** The connection whose rate a click edits. */
+  readonly editedId: string | null;
 }
 
-function ExpandedText({ text, edges }: LabelTextProps): string {
+function LineWithRate({ text, edges, editedId }: RateTextProps): ReactElement {
+  return (
+    <>
+      <RateButton edgeId={editedId}>{formatRate(useTotalRate(edges))}</RateButton>
+      {text.slice(rateSlot.length)}
+    </>
+  );
+}
+
+function ExpandedText({ text, edges, editedId }: RateTextProps): ReactNode {
   const rate = useTotalRate(edges);
-  return joinNonEmpty([text, rate !== null && formatRateOf(rate)], ", ");
+  if (rate === null) return text;
+  return (
+    <>
+      {text && `${text}, `}
+      <RateButton edgeId={editedId}>{formatRateOf(rate)}</RateButton>
+    </>
+  );
+}
+
+function withRate(text: string, rate: JourneyRate): string {
+  return joinNonEmpty([!showsRate(text, rate) && formatRate(rate.perSecond), text], ", ");
 }

@@ -24,6 +24,7 @@ import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasState } from "../canvas-state.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
+import { journeyRatesOf, showsRate } from "../journey/journey-rates.ts";
 import { edgeReport } from "../report-by-id.ts";
 import { computeTitleBoxes } from "../text/sync-container-titles.ts";
 import { findRouteTranslation, type Routes } from "./edge-routes.ts";
@@ -96,9 +97,15 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     });
     return !sameEntries(shapes, shapesBefore);
   };
+  const refreshRates = (): void => {
+    const journeyRates = journeyRatesOf(session);
+    if (journeyRates.size + canvas.getState().journeyRates.size > 0) canvas.setState({ journeyRates });
+  };
+  refreshRates();
   refreshLabelTexts();
   update();
   const updateTexts = (): void => {
+    refreshRates();
     if (refreshLabelTexts()) update();
   };
   const ui = uiStore(session);
@@ -117,9 +124,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     ui.subscribe(playbackSlice, (current, before) => {
       if (current.live !== before.live) updateTexts();
     }),
-    ui.subscribe(journeyHighlightSlice, (current, before) => {
-      if (current?.isWrite === true || before?.isWrite === true) updateTexts();
-    }),
+    ui.subscribe(journeyHighlightSlice, updateTexts),
     ui.subscribe(cardDecorationsSlice, update),
     canvas.subscribe((current, before) => {
       const hasNewTexts =
@@ -178,9 +183,12 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
     const metrics = edgeReport(headline, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
-    const rate = hasRates && metrics !== undefined && !isCut && rateSlot;
-    const options = { hasMetrics, isQuiet, hitRatio, isCut, hasWrites, merged, isSketch, rate, ...scales } as const;
-    const label = edgeLabel(design, edge, metrics, options);
+    const options = { hasMetrics, isQuiet, hitRatio, isCut, hasWrites, merged, isSketch, ...scales };
+    const labelWith = (hasRate: boolean) => edgeLabel(design, edge, metrics, { ...options, rate: hasRate && rateSlot });
+    const own = merged ? undefined : canvas.journeyRates.get(edge.id);
+    const label = labelWith(
+      own ? !showsRate(labelWith(false)?.text ?? "", own) : hasRates && metrics !== undefined && !isCut,
+    );
     if (label !== null) labels.set(edge.id, label);
   }
   return labels;

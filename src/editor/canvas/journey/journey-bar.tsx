@@ -6,7 +6,7 @@ import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { splitByService } from "#src/core/paths/split-by-service.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
@@ -28,7 +28,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import styles from "../canvas-bars.module.css";
-import { getSelectedEdge } from "../canvas-context.ts";
+import { getSelectedEdge, useCanvas } from "../canvas-context.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
 const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
@@ -58,6 +58,8 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
         value={isSequenceOpen ? "sequence" : "diagram"}
         onChange={(view) => (view === "sequence" ? showSequence(session, journeyId) : showDiagram(session))}
       />
+      {isSequenceOpen ? null : <ActionLabel id="trace-path" />}
+      {isSequenceOpen ? null : <RateHint />}
       {path === null ? null : (
         <p className={styles["total"]}>
           <Total journeyId={journeyId} path={path} />
@@ -82,10 +84,10 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
   const isSaturated = useSession(({ headline }) =>
-    isBacklogged(findById(headline?.journeys, journeyId)?.outcome ?? null),
+    isBacklogged(findRow(headline?.journeys, journeyId)?.outcome ?? null),
   );
   const areMetricsHidden = useIsRedacted();
-  const sequence = useSession((state) => findById(routingOf(state)?.journeys, journeyId)?.flow?.sequence);
+  const sequence = useSession((state) => findRow(routingOf(state, journeyId)?.journeys, journeyId)?.flow?.sequence);
   // A component has one badge, but each call to it is a step.
   const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;
   // Numbered steps skip forwarding and include async calls, so their count can differ.
@@ -105,6 +107,13 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
       {count} {lastNumber === 1 ? "adds" : "add up to"} <b>{formatStepDuration(meanMs)}</b> mean latency
     </>
   );
+}
+
+function RateHint() {
+  const hasRates = useCanvas(({ journeyRates, detail }) => journeyRates.size > 0 && detail === "full");
+  const isAtPeak = useSession(({ load }) => load === 1);
+  if (useIsReadOnly() || !hasRates) return null;
+  return <p className={styles["hint"]}>{isAtPeak ? "Click a rate to change it" : "Click a peak rate to change it"}</p>;
 }
 
 function JourneyMenu({ selectedId }: { readonly selectedId: string }) {

@@ -1,14 +1,15 @@
 import { catalog } from "#library/catalog.ts";
 import { numberedJourneyOf, numberedSteps } from "#src/core/appearance/numbered-steps.ts";
+import type { Command } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { numberJourney, numberStepsFrom } from "#src/core/editing/journeys/number-steps.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showTable } from "#src/editor/shared/data-model/show-table.ts";
 import { findClient } from "#src/editor/shared/journeys/journey-actions.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { runOnRow, selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 
 /** Returns the selected component if requests start there, or any client if no component is selected. */
 function sourceOf({ design, selectedNodes }: SessionState): string | null {
@@ -17,10 +18,14 @@ function sourceOf({ design, selectedNodes }: SessionState): string | null {
   return kindOfNode(design, catalog, id)?.role === "source" ? id : null;
 }
 
+const numberRow: Command<{ readonly journeyId: string }> = (design, { journeyId }) => numberJourney(design, journeyId);
+
 export function stepActions(session: Session): readonly Action[] {
   const { getState } = session.store;
-  const selectedJourney = (): string | undefined =>
-    getState().design.journeys.get(uiStore(session).get(selectedJourneySlice) ?? "")?.id;
+  const selectedJourney = (): string | undefined => {
+    const id = selectedRowOf(session) ?? "";
+    return getState().design.journeys.has(journeyIdOf(id)) ? id : undefined;
+  };
   const isOn = (): boolean => {
     const numbered = numberedJourneyOf(getState().design);
     return numbered !== undefined && numbered.id === (selectedJourney() ?? numbered.id);
@@ -35,8 +40,9 @@ export function stepActions(session: Session): readonly Action[] {
         requireEditable(state) ?? (selectedJourney() || sourceOf(state) ? null : "Select a client or a journey first."),
       isOn,
       run: () => {
+        const journeyId = selectedJourney();
         if (isOn()) session.runOrNotify("Hide step numbers", numberJourney, undefined);
-        else if (selectedJourney()) session.runOrNotify("Number steps", numberJourney, selectedJourney());
+        else if (journeyId) runOnRow(session, "Number steps", numberRow, { journeyId });
         else
           session.runOrNotify("Number steps", numberStepsFrom, {
             source: sourceOf(getState()) ?? "",

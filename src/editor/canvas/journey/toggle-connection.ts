@@ -1,12 +1,15 @@
 import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
 import {
   applyConnectionEdit,
   type ConnectionToggle,
   planConnectionToggle,
 } from "#src/core/editing/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { describeMovedJourneys } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { describeMovedJourneys } from "#src/editor/shared/journeys/moved-journeys.ts";
+import { runOnRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 
@@ -22,8 +25,8 @@ export function findJourneyToggle(session: Session, edgeId: string): JourneyTogg
   const { design, saveState } = state;
   const journeyId = ui.get(journeyHighlightSlice)?.journeyId;
   const isLocked = saveState.state === "read-only" || ui.get(presentationSlice) !== null;
-  if (journeyId === undefined || isLocked) return null;
-  const routing = routingOf(state);
+  if (journeyId === undefined || isLocked || ui.get(traceSlice) !== null) return null;
+  const routing = routingOf(state, journeyId);
   if (routing === null) return null;
   return {
     journeyName: journeyName(design, journeyId),
@@ -47,7 +50,8 @@ export function toggleConnection(session: Session, edgeId: string): void {
     plan.action === "add"
       ? [`Add ${connection} to ${journey}`, `Added ${connection} to ${journey}.`]
       : [`Remove ${connection} from ${journey}`, `Removed ${connection} from ${journey}.`];
-  if (!session.runOrNotify(label, applyConnectionEdit, plan)) return;
-  const moved = describeMovedJourneys(design, session.getDesign(), plan.journeyId);
+  const before = asJourney(design, plan.journeyId);
+  if (!runOnRow(session, label, applyConnectionEdit, plan)) return;
+  const moved = describeMovedJourneys(before.design, session.getDesign(), before.journeyId);
   session.notify("info", `${message} ${moved}`.trim(), { label: "Undo", run: session.undo });
 }

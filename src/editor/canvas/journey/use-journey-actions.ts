@@ -1,11 +1,14 @@
 import { useMemo } from "react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
-import type { Action } from "#src/editor/session/actions.ts";
+import { splitByService } from "#src/core/paths/split-by-service.ts";
+import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -37,8 +40,9 @@ function journeyActions(session: Session): readonly Action[] {
       isOn: isSequenceOpen,
       run: () => {
         const design = session.getDesign();
-        const ids = [...design.journeys.keys()];
-        const id = ids.find((each) => each === ui.get(selectedJourneySlice)) ?? numberedJourneyOf(design)?.id ?? ids[0];
+        const selected = design.journeys.has(ui.get(selectedJourneySlice) ?? "") ? selectedRowOf(session) : null;
+        const [first] = splitByService(design).journeys.keys();
+        const id = selected ?? numberedJourneyOf(design)?.id ?? first;
         if (isSequenceOpen() || id === undefined) showDiagram(session);
         else showSequence(session, id);
       },
@@ -63,16 +67,26 @@ function journeyActions(session: Session): readonly Action[] {
       name: "Highlight next journey",
       group: "view",
       shortcuts: ["Shift+J"],
-      keywords: ["select", "path", "request flow", "steps", "trace"],
+      keywords: ["select", "path", "request flow", "steps"],
       disabledReason: (state) =>
         canHighlightJourney(state) || isSequenceOpen() ? null : "Set a request rate and show metrics first.",
       run: () => {
-        const design = session.getDesign();
-        const ids = [...design.journeys.keys()];
-        const next = ids.indexOf(ui.get(selectedJourneySlice) ?? "") + 1;
+        const ids = [...splitByService(session.getDesign()).journeys.keys()];
+        const next = ids.indexOf(selectedRowOf(session) ?? "") + 1;
         // On the diagram, the last journey is followed by none.
         selectJourney(session, ids[isSequenceOpen() ? next % ids.length : next] ?? null);
       },
+    },
+    {
+      id: "trace-path",
+      name: "Trace path",
+      group: "edit",
+      keywords: ["route", "journey", "request flow", "handled by"],
+      disabledReason: (state) => {
+        if (ui.get(presentationSlice) !== null) return "End the presentation first.";
+        return requireEditable(state) ?? (state.design.journeys.size === 0 ? "Set a request rate first." : null);
+      },
+      run: () => startTracing(session),
     },
     {
       id: "toggle-journey-connection",

@@ -13,6 +13,7 @@ import { findById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { requireEditable } from "#src/editor/session/actions.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import { type NumberedCall, numberCalls, parallelCallsLabel, sequentialCallLabel } from "../edges/call-numbers.ts";
@@ -60,6 +61,18 @@ export function edgeActions(tools: CanvasTools): readonly Action[] {
     if (edge !== null) run(edge, state().design);
   };
   return [
+    {
+      id: "set-connection-rate",
+      name: "Change connection rate",
+      group: "edit",
+      keywords: ["calls", "percentage", "share", "traffic"],
+      disabledReason: (current) => {
+        if (current.redaction !== null) return metricsHiddenMessage;
+        const isDrawnOnly = getSelectedEdge(current)?.drawnOnly === true;
+        return requireEditableEdge(current) ?? (isDrawnOnly ? "A display-only connection carries no traffic." : null);
+      },
+      run: withSelectedEdge(({ id }) => tools.canvas.setState({ rateEditorId: id })),
+    },
     {
       id: "turn-edge",
       name: "Reverse direction",

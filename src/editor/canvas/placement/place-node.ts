@@ -17,7 +17,8 @@ import {
   initialNodeSize,
   pendingComponent,
 } from "#src/editor/shared/components/node-creation.ts";
-import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
+import { inSelectedJourney } from "#src/editor/shared/journeys/in-selected-journey.ts";
+import { offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";

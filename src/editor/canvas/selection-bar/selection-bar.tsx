@@ -25,7 +25,9 @@ import { StyleControls } from "./style-controls.tsx";
 
 /** Returns true if a connection drag, editor, prompt, or picker is active. */
 const isBusy = (state: CanvasState): boolean =>
-  [state.connection, state.renaming, state.ratePromptId, state.next, state.picker].some((value) => value !== null);
+  [state.connection, state.renaming, state.ratePromptId, state.rateEditorId, state.next, state.picker].some(
+    (value) => value !== null,
+  );
 
 /** Shows the style of any selection, and its common actions. */
 export function SelectionBar(): ReactElement | null {

@@ -36,7 +36,7 @@ export function sequenceActions(editor: SequenceEditor, isReadOnly: boolean): re
     "Reset route",
     [],
     editable(
-      journey?.route === undefined
+      editor.route === undefined
         ? "This route already follows the connections and guesses."
         : () => edit(`Reset the route of ${journeyName(design, journeyId)}`, resetRoute),
     ),

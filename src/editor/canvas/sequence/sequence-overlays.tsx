@@ -19,8 +19,7 @@ export const boxStyle = ({ x, y, width, height }: Box): CSSProperties => ({ left
 export function ParticipantButtons({ editor }: { readonly editor: SequenceEditor }): ReactElement {
   const {
     session,
-    design,
-    journeyId,
+    route = [],
     layout: { participants },
     setPopup,
     edit,
@@ -30,9 +29,7 @@ export function ParticipantButtons({ editor }: { readonly editor: SequenceEditor
   return (
     <div role="toolbar" aria-label="Participants">
       {participants.map(({ nodeIds, name, box }, index) => {
-        const listed = nodeIds.flatMap((callerId) =>
-          listedCalls(design.journeys.get(journeyId) ?? {}, callerId) === null ? [] : { callerId },
-        );
+        const listed = nodeIds.flatMap((callerId) => (listedCalls({ route }, callerId) === null ? [] : { callerId }));
         const add = {
           id: "add",
           label: `Add call from ${name}`,

@@ -1,13 +1,15 @@
 import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
+import { journeyIdAfter } from "#src/core/editing/rates/row-to-journey.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { findById, groupBy } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSession } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import styles from "./sequence.module.css";
@@ -18,19 +20,21 @@ const minZoom = 0.8;
 
 /** Shows the selected journey as an editable sequence diagram, in place of the diagram. */
 export function SequenceView(): ReactElement | null {
-  const journeyId = useUi(selectedJourneySlice);
-  return journeyId === null ? null : <JourneySequenceView key={journeyId} journeyId={journeyId} />;
+  const journeyId = useSelectedRow();
+  // The selected call and the focus stay when an edit makes a row a journey.
+  const key = useSession(({ design }) => journeyIdAfter(design, journeyId ?? ""));
+  return journeyId === null ? null : <JourneySequenceView key={key} journeyId={journeyId} />;
 }
 
 function JourneySequenceView({ journeyId }: { readonly journeyId: string }): ReactElement {
-  const design = useDesign();
+  const stored = useDesign();
+  const { design } = asJourney(stored, journeyId);
   const problem = useSession(({ analysisProblems }) => analysisProblems[0]?.message);
   // The latencies describe the analysis, which a simulation's failures would contradict.
   const isSimulating = useIsSimulating();
   const showMetrics =
-    useSession(
-      (state) => shouldShowMetrics(state) && state.report?.journeys.some(({ id }) => id === journeyId) === true,
-    ) && !isSimulating;
+    useSession((state) => shouldShowMetrics(state) && findRow(state.report?.journeys, journeyId) !== undefined) &&
+    !isSimulating;
   const nodes = useSession(({ report }) => (showMetrics ? report?.nodes : undefined));
   const sequence = useSteadySequence(journeyId);
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
@@ -51,7 +55,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
   const fit = layout === null ? 1 : width / layout.width;
   const zoom = fit < minZoom ? 1 : fit;
   return (
-    <section className={styles["view"]} aria-label={`Sequence of ${journeyName(design, journeyId)}`}>
+    <section className={styles["view"]} aria-label={`Sequence of ${journeyName(stored, journeyId)}`}>
       {layout === null ? (
         <EmptyState title="The design has an error">
           {problem} To see the sequence, undo your last change or fix the error in the diagram.
@@ -67,7 +71,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
 function useSteadySequence(journeyId: string): JourneySequence | null {
   const sequence = useJourneySequence(journeyId);
   const last = useSession(({ report, reportRevision, modelRevision }) =>
-    reportRevision === modelRevision ? undefined : findById(report?.journeys, journeyId)?.flow?.sequence,
+    reportRevision === modelRevision ? undefined : findRow(report?.journeys, journeyId)?.flow?.sequence,
   );
   return useMemo(() => {
     if (sequence === null || sequence.meanMs !== null || last === undefined) return sequence;
@@ -78,6 +82,6 @@ function useSteadySequence(journeyId: string): JourneySequence | null {
       uses.set(edge, use + 1);
       return { latency: byEdge.get(edge)?.[use]?.latency ?? null };
     });
-    return { ...last, source: sequence.source, items };
+    return { ...last, journey: sequence.journey, source: sequence.source, items };
   }, [sequence, last]);
 }

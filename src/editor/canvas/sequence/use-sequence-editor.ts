@@ -2,7 +2,10 @@ import { type SetStateAction, useState } from "react";
 import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import type { Route } from "#src/core/design/route.ts";
+import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { runOnRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { indexesOf, movePast, type RouteEdit } from "./row-commands.ts";
 
@@ -19,8 +22,11 @@ interface CallPosition {
 
 export interface SequenceEditor {
   readonly session: Session;
+  /** For a row, these are the design and the ID that it has as a journey. */
   readonly design: Design;
   readonly journeyId: string;
+  /** The journey's own route. A row has none. */
+  readonly route: Route | undefined;
   readonly layout: SequenceLayout;
   /** Undefined only if the journey makes no calls. */
   readonly selected: SequenceRow | undefined;
@@ -32,9 +38,11 @@ export interface SequenceEditor {
   move(row: SequenceRow, sibling: SequenceRow): void;
 }
 
-export function useSequenceEditor(journeyId: string, layout: SequenceLayout): SequenceEditor {
+export function useSequenceEditor(id: string, layout: SequenceLayout): SequenceEditor {
   const session = useSessionCommands();
-  const design = useDesign();
+  const stored = useDesign();
+  const { design, journeyId } = asJourney(stored, id);
+  const route = stored.journeys.get(id)?.route;
   const { rows } = layout;
   // A removed row's key stays selected, so that undo returns to it. Until then, the row at its index is active.
   const [selection, setSelection] = useState({ key: "", index: 0 });
@@ -52,11 +60,11 @@ export function useSequenceEditor(journeyId: string, layout: SequenceLayout): Se
   if (popup?.key !== undefined && popup.key !== selected?.key) setPopup(null);
 
   const edit: SequenceEditor["edit"] = (label, command, next) => {
-    if (session.getDesign() !== design) {
+    if (session.getDesign() !== stored) {
       session.notify("info", "The design changed in the meantime. Try again.");
       return false;
     }
-    const isDone = session.runOrNotify(label, command, { journeyId });
+    const isDone = runOnRow(session, label, command, { journeyId: id });
     if (isDone && selected !== undefined) select(selected);
     if (isDone && next !== undefined) setPending(next);
     return isDone;
@@ -71,7 +79,7 @@ export function useSequenceEditor(journeyId: string, layout: SequenceLayout): Se
       { callerId, index },
     );
   };
-  return { session, design, journeyId, layout, selected, popup, select, setPopup, edit, move };
+  return { session, design, journeyId, route, layout, selected, popup, select, setPopup, edit, move };
 }
 
 export const targetOf = ({ hops, call }: SequenceRow): string => (hops.at(-1) ?? call).target;

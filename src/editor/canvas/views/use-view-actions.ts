@@ -2,15 +2,16 @@ import { useMemo } from "react";
 import type * as subjects from "#src/core/appearance/views/create-view.ts";
 import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
-import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -37,8 +38,9 @@ export function newViewEntries(actions: readonly Action[], state: SessionState):
 export function useViewActions(tools: CanvasTools): void {
   const journeys = useSession(({ design }) => design.journeys);
   const scenarios = useSession(({ design }) => design.scenarios);
+  const selectedId = useSelectedRow();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the actions read both tables from the session.
-  useRegisteredActions(useMemo(() => viewActions(tools), [tools, journeys, scenarios]));
+  useRegisteredActions(useMemo(() => viewActions(tools, selectedId), [tools, selectedId, journeys, scenarios]));
 }
 
 const aroundSelection: ChooseSubject = (from, design, selected) => {
@@ -48,11 +50,12 @@ const aroundSelection: ChooseSubject = (from, design, selected) => {
     : from.neighborsSubject(design, idsOf(selected));
 };
 
-function viewActions(tools: CanvasTools): readonly Action[] {
+function viewActions(tools: CanvasTools, selectedId: string | null): readonly Action[] {
   const { session } = tools;
   const ui = uiStore(session);
   const current = session.getDesign();
-  const journeyId = (): string => ui.get(selectedJourneySlice) ?? "";
+  const selected = selectedId !== null && current.journeys.has(journeyIdOf(selectedId)) ? [selectedId] : [];
+  const journeyIds = unique([...current.journeys.keys(), ...selected]);
   const opener = (id: string, name: string, choose: ChooseSubject, check?: Action["disabledReason"]): Action => ({
     id,
     name,
@@ -76,18 +79,18 @@ function viewActions(tools: CanvasTools): readonly Action[] {
     opener(
       "focus-journey",
       "Open journey as view",
-      (from, design) => from.journeySubject(design, journeyId()),
-      () => (current.journeys.has(journeyId()) ? null : "Select a journey first."),
+      (from, design) => from.journeySubject(design, selectedId ?? ""),
+      () => (selected.length > 0 ? null : "Select a journey first."),
     ),
     opener(
       "new-view-selection",
       "New view: Selection",
-      (from, design, selected) => from.selectionSubject(design, idsOf(selected)),
+      (from, design, nodes) => from.selectionSubject(design, idsOf(nodes)),
       requireNodes,
     ),
     opener("new-view-neighbors", "New view: Selection and neighbors", aroundSelection, requireNodes),
-    ...Array.from(current.journeys, ([id, journey]) =>
-      opener(`new-view-journey ${id}`, `New view: ${recordName(journey)} journey`, (from, design) =>
+    ...journeyIds.map((id) =>
+      opener(`new-view-journey ${id}`, `New view: ${journeyName(current, id)} journey`, (from, design) =>
         from.journeySubject(design, id),
       ),
     ),

@@ -7,9 +7,12 @@ import { retainItems } from "#src/core/design/commands/reparent-item.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyName, recordName } from "#src/core/design/names.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
+import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
+import { rowToJourney } from "#src/core/editing/rates/row-to-journey.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
@@ -33,8 +36,13 @@ export function saveView(session: Session, label: string, view: View): void {
 }
 
 /** Opens a new view, unless the journey or group already has one. */
-export function openSubject({ session, view: flow }: CanvasTools, subject: ViewSubject, shouldSave = false): void {
+export function openSubject(tools: CanvasTools, subject: ViewSubject, shouldSave = false): void {
+  const { session, view: flow } = tools;
   const design = session.getDesign();
+  if (subject.journey !== undefined && !design.journeys.has(subject.journey)) {
+    openRow(tools, subject.journey, shouldSave);
+    return;
+  }
   const existing = [...design.views.values()].find(
     ({ journey, group }) => !subject.members && journey === subject.journey && group === subject.group,
   );
@@ -44,6 +52,21 @@ export function openSubject({ session, view: flow }: CanvasTools, subject: ViewS
   showDiagram(session);
   session.select([], []);
   session.openView(view);
+}
+
+/** Only a journey can have a saved view. A view that isn't saved lists the row's components, and changes nothing. */
+function openRow(tools: CanvasTools, id: string, shouldSave: boolean): void {
+  const { session } = tools;
+  const { design, journeyId } = asJourney(session.getDesign(), id);
+  const name = journeyName(design, journeyId);
+  if (!shouldSave || !isEditable(session)) {
+    openSubject(tools, { name, members: [...reachedBy(design, journeyId)] });
+    return;
+  }
+  // Both edits are one undo step.
+  session.enterField("row view");
+  if (session.runOrNotify("Add view", rowToJourney, { id })) openSubject(tools, { name, journey: journeyId }, true);
+  session.leaveField("row view");
 }
 
 /** The other members stay where they are. A read-only view is replaced by an unsaved copy. */

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
@@ -6,7 +7,7 @@ import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { journeyIdOf } from "#src/core/design/row-id.ts";
-import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
+import { applyConnectionEdit, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -17,12 +18,6 @@ export function selectJourney(session: Session, id: string | null): void {
   const journeyId = id === null ? null : journeyIdOf(id);
   uiStore(session).set(selectedServiceRowSlice, id === journeyId ? null : id);
   uiStore(session).set(selectedJourneySlice, journeyId);
-}
-
-/** Makes the connections that a command draws join the selected journey, or else the view's, in the same undo step. */
-export function inSelectedJourney<Args>(session: Session, command: Command<Args>, keepsGuesses = false): Command<Args> {
-  const journeyId = uiStore(session).get(selectedJourneySlice) ?? session.getDiagram().shown?.view.journey;
-  return journeyId === undefined ? command : joiningJourney(command, journeyId, keepsGuesses);
 }
 
 /** If routes keep every journey off a connection that was just added, says so and offers to add it to them. */
@@ -46,9 +41,9 @@ export function offerToUseNewEdge(session: Session, before: Design): void {
 }
 
 /** Adds a journey that starts at a component, and selects it. Returns its ID, or null if the edit is rejected. */
-export function addJourneyFrom(session: Session, source: string): string | null {
+export function addJourneyFrom(session: Session, source: string, name?: string): string | null {
   const id = nextId(session.getDesign(), "journey");
-  if (!session.runOrNotify("Add journey", addSimilarJourney, { id, source })) return null;
+  if (!session.runOrNotify("Add journey", addSimilarJourney, { id, source, ...definedFields({ name }) })) return null;
   selectJourney(session, id);
   return id;
 }

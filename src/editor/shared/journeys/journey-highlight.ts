@@ -1,18 +1,24 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineNullableSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { followSelectedRow } from "./follow-selected-row.ts";
+import { selectedRowOf } from "./selected-row.ts";
+import { tracePreviewSlice, traceSlice } from "./trace-state.ts";
 
 export interface JourneyHighlight {
+  /** ID of a journey or of one of its rows. */
   readonly journeyId: string;
   readonly isWrite: boolean;
   /** Null until the journey is analyzed. */
@@ -37,10 +43,14 @@ export function syncJourneyHighlight(session: Session): () => void {
     if (before?.journeyId !== after?.journeyId || before?.path !== after?.path) ui.set(journeyHighlightSlice, after);
   };
   update();
-  const slices = [selectedJourneySlice, slideJourneySlice, presentationSlice, playbackSlice, blastRadiusSlice];
+  const selection = [selectedJourneySlice, selectedServiceRowSlice, slideJourneySlice, traceSlice, tracePreviewSlice];
+  const overlays = [presentationSlice, playbackSlice, blastRadiusSlice, comparisonSlice];
   const stops = [
-    session.store.subscribe(update),
-    ...[...slices, comparisonSlice].map((slice) => ui.subscribe<unknown>(slice, update)),
+    session.store.subscribe((_, before) => {
+      followSelectedRow(session, before.design);
+      update();
+    }),
+    ...[...selection, ...overlays].map((slice) => ui.subscribe<unknown>(slice, update)),
   ];
   return () => callAll(stops);
 }
@@ -50,23 +60,28 @@ export function canHighlightJourney(state: SessionState): boolean {
   return state.redaction !== null || shouldShowMetrics(state);
 }
 
-/** Returns the paths to highlight and edit, or null if the design isn't analyzed. */
-export function routingOf({ design, report, redaction }: SessionState): RoutingReport | null {
+/** Returns a report in which `findRow` finds the path of a journey or row. Null if the design isn't analyzed. */
+export function routingOf({ design, report, redaction }: SessionState, id: string): RoutingReport | null {
   if (redaction === null) return report;
-  const routing = traceRouting(design, catalog);
-  return valueOrNull(routing);
+  const routing = valueOrNull(traceRouting(designWithRow(design, id), catalog));
+  if (routing === null || design.journeys.has(id)) return routing;
+  const journey = { id: journeyIdOf(id), services: routing.journeys };
+  return { ...routing, journeys: [journey] };
 }
 
 function highlightOf(session: Session): JourneyHighlight | null {
   const ui = uiStore(session);
   const state = session.getState();
-  const journeyId = ui.get(ui.get(presentationSlice) === null ? selectedJourneySlice : slideJourneySlice);
-  if (journeyId === null || !state.design.journeys.has(journeyId) || !canHighlightJourney(state)) return null;
+  const journeyId = ui.get(presentationSlice) === null ? selectedRowOf(session) : ui.get(slideJourneySlice);
+  const journey = state.design.journeys.get(journeyIdOf(journeyId ?? ""));
+  if (journeyId === null || journey === undefined) return null;
+  const isWrite = journey.operation === "write";
+  if (ui.get(traceSlice) !== null) return { journeyId, isWrite, path: ui.get(tracePreviewSlice) };
+  if (!canHighlightJourney(state)) return null;
   // These views show a different state of the design, which the steps' latencies would contradict.
   if (ui.get(playbackSlice).run !== null || ui.get(blastRadiusSlice) !== null || ui.get(comparisonSlice) !== null)
     return null;
-  const flow = findById(routingOf(state)?.journeys, journeyId)?.flow;
-  const isWrite = state.design.journeys.get(journeyId)?.operation === "write";
+  const flow = findRow(routingOf(state, journeyId)?.journeys, journeyId)?.flow;
   return { journeyId, isWrite, path: flow === undefined ? null : journeySteps(flow) };
 }
 

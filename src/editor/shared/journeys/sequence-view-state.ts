@@ -4,6 +4,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { changePaneLayout, sideBySideQuery } from "../pane-layout.ts";
+import { followSelectedRow } from "./follow-selected-row.ts";
 import { selectJourney } from "./journey-actions.ts";
 
 /** True while the selected journey's sequence replaces the diagram. Starting anything that needs the diagram ends it. */
@@ -13,7 +14,10 @@ export const isSequenceOpenSlice = defineSlice<boolean>((session) => {
     const { design, tool } = session.getState();
     if (tool !== "select" || !design.journeys.has(ui.get(selectedJourneySlice) ?? "")) showDiagram(session);
   };
-  session.store.subscribe(check);
+  session.store.subscribe((_, before) => {
+    followSelectedRow(session, before.design);
+    check();
+  });
   ui.subscribe(selectedJourneySlice, check);
   ui.subscribe(playbackSlice, ({ run }, before) => run !== null && before.run === null && showDiagram(session));
   for (const slice of [presentationSlice, comparisonSlice, blastRadiusSlice])

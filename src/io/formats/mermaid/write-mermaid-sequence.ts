@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callLabel } from "#src/core/metrics/text/call-label.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import {
   directCalls,
   type JourneySequence,
@@ -17,7 +18,8 @@ const conditionLabels = { hit: "on cache hit", miss: "on cache miss", fallback: 
  * Exports a journey as a Mermaid sequence diagram. Async work stays at the call that starts it, and calls that never
  * run are left out. Comments record the component types and operations for a later import.
  */
-export function writeMermaidSequence(design: Design, sequence: JourneySequence): string {
+export function writeMermaidSequence(stored: Design, sequence: JourneySequence): string {
+  const design = designWithRow(stored, sequence.journey);
   const { name = sequence.journey, operation = "read" } = design.journeys.get(sequence.journey) ?? {};
   const ids = new Map([[sequence.source, "n0"]]);
   const idOf = (node: string): string => getOrCreate(ids, node, () => `n${ids.size}`);

@@ -4,6 +4,7 @@ import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/seque
 import type { Design } from "#src/core/design/document.ts";
 import { expandBox } from "#src/core/design/geometry/box.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { printOutgoingDesign } from "../../outgoing-design.ts";
@@ -32,7 +33,8 @@ export function renderJourneySvg(
     Pick<SequenceOptions, "showMetrics" | "nodes"> & { readonly title: string | boolean },
 ): string {
   const name = `${design.name}: ${journeyName(design, sequence.journey)}`;
-  const layout = layoutSequence(design, sequence, { showMetrics, nodes, showAsyncCalls: true });
+  const withRow = designWithRow(design, sequence.journey);
+  const layout = layoutSequence(withRow, sequence, { showMetrics, nodes, showAsyncCalls: true });
   return renderSequenceSvg(design, layout, { ...options, name, title: title === true ? name : title || "" });
 }
 

@@ -6,11 +6,11 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { callsFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
+import { isRoutesOnly } from "#src/core/editing/journeys/implied-calls.ts";
 import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { compareNames, isNamedLike } from "#src/core/inference/names/role-hints.ts";
 import { definedFields, indexById, mapValues, unique } from "#src/core/util/collections.ts";
-import { isRoutesOnly } from "#src/io/text-syntax/implied-calls.ts";
 import { categoryOf } from "../node-queries.ts";
 
 /**

@@ -11,11 +11,11 @@ import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { forwardsRequests, routableEdges } from "#src/core/paths/pass-through-path.ts";
+import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { otherMeasure } from "./phrases/call-options.ts";
 
 export type CallFields = Omit<RouteCall, "edge">;
 
@@ -57,7 +57,7 @@ export function labelFields(
 }
 
 /** Returns the values typed on a connection that carry over to a block's call. */
-export function carriedFields(design: Design, journey: Journey, edge: DesignEdge): CallFields {
+function carriedFields(design: Design, journey: Journey, edge: DesignEdge): CallFields {
   const { calls = null, condition = null, ...settings } = userSettings(edge);
   return {
     ...labelFields(design, journey, edge, edge.literalName === true ? "" : (edge.name ?? "")),
@@ -68,6 +68,48 @@ export function carriedFields(design: Design, journey: Journey, edge: DesignEdge
       condition: condition === "read" || condition === "write" ? null : condition,
     }),
   };
+}
+
+interface ListedHop extends Pick<DesignEdge, "source" | "target"> {
+  /** The caller's calls that lead to the target. */
+  readonly first: readonly RouteCall[];
+  readonly fields?: CallFields;
+  /** If true, the connections' values don't carry over. */
+  readonly isExact?: boolean;
+}
+
+/** Gives a hop's calls the values that are typed on the hop or on their connections. */
+export function withImpliedFields(design: Design, journey: Journey, hop: ListedHop): readonly RouteCall[] {
+  const { source, target, first, fields = {}, isExact = false } = hop;
+  const isExternal = roleOf(design.nodes.get(target)?.kind ?? "") === "external";
+  return first.map(({ calls: share, ...call }) => {
+    const edge = isExact ? undefined : design.edges.get(call.edge);
+    const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
+    const cache = of !== undefined && fields.condition === undefined && { of };
+    const percentage = edge === undefined ? undefined : (fields.calls ?? carried.calls);
+    const isFetch = isExternal && edge !== undefined && (fields.condition ?? carried.condition) === "miss";
+    return {
+      ...call,
+      // A write would make this call after a hit too, which is right only for the data store behind the cache.
+      ...(isFetch && journey.operation === "write" && { operation: "read" }),
+      // A percentage is a share of all requests, so it replaces a route's default of reading a store on a miss.
+      ...(percentage !== undefined &&
+        percentage < 1 &&
+        isBesideCache(design, source, call.edge) && { condition: "always" }),
+      ...carried,
+      ...cache,
+      ...fields,
+      ...(share !== undefined && { calls: share * (fields.calls ?? 1) }),
+    };
+  });
+}
+
+function isBesideCache(design: Design, caller: string, edgeId: string): boolean {
+  const edges = routableEdges(design, caller);
+  const { source, target } = edges.find(({ edge }) => edge.id === edgeId) ?? {};
+  return (
+    source?.kind.role === "server" && target?.kind.category === "data" && edges.some(({ cache }) => cache !== null)
+  );
 }
 
 /** Whether a CDN or caching proxy forwards every request, because the call through it or its connection says "always". */

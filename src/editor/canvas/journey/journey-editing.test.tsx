@@ -1,0 +1,79 @@
+// @vitest-environment dom
+import { act, screen, waitFor } from "@testing-library/react";
+import { expect, onTestFinished, test } from "vitest";
+import { journeyName } from "#src/core/design/names.ts";
+import { splitByService } from "#src/core/paths/split-by-service.ts";
+import { required } from "#src/core/util/required.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { selectedRowOf, useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { startTracing, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
+import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { renderEditor } from "#tests/support/dom/render-editor.tsx";
+import { expectText } from "#tests/support/dom/user.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { applyRate, rateFormOf } from "./edit-rate.ts";
+import { journeyRatesOf } from "./journey-rates.ts";
+import { describeTrace, finishTracing, previewOf, withStep } from "./trace-steps.ts";
+
+const shop = sketchFrom(`users 1000/s -> gateway -> cart service, order service
+cart service -> cart db
+order service -> orders db, payment service
+payment service -> stripe`);
+
+/** Prints the index of the call that the selected row's router makes. */
+function RouterCallIndex() {
+  const [first] = useJourneySequence(useSelectedRow() ?? "")?.items ?? [];
+  const [call] = first?.type === "call" ? first.items : [];
+  return <output data-testid="index">{call?.type === "call" && call.latency && call.callIndex}</output>;
+}
+
+async function selectOrders() {
+  const editor = await renderEditor(shop, { children: <RouterCallIndex /> });
+  const { session, node } = editor;
+  onTestFinished(syncJourneyHighlight(session));
+  const rowId = [...splitByService(shop).journeys.keys()].find((id) => /^Order.*writes/.test(journeyName(shop, id)));
+  act(() => selectJourney(session, required(rowId, "a row")));
+  await waitFor(() => expect(journeyRatesOf(session).size).toBeGreaterThan(0));
+  const into = (name: string) => {
+    const edge = [...session.getDesign().edges.values()].find(({ target }) => target === node(name).id);
+    return { edge: required(edge, name), own: journeyRatesOf(session).get(edge?.id ?? "") };
+  };
+  return { ...editor, rowId, into };
+}
+
+test("a rate on the connection into a row's service sets the row, and any other sets the total", async () => {
+  const { session, into } = await selectOrders();
+  const { edge, own } = into("Order service");
+  expect(own?.isSet).toBe(false);
+  expect(applyRate(session, edge, "lots", own)).toMatch(/Type 40\/s/);
+  act(() => expect(applyRate(session, edge, "40/s", own)).toBeNull());
+  await waitFor(() => expect(into("Order service").own).toMatchObject({ perSecond: expect.closeTo(40), isSet: true }));
+  const shared = into("Orders DB");
+  await waitFor(() => expect(session.getState().reportRevision).toBe(session.getState().modelRevision));
+  const form = rateFormOf(session.getState(), shared.edge, shared.own);
+  expect(form.label).toMatch(/all journeys$/);
+  act(() => expect(applyRate(session, shared.edge, form.text, shared.own)).toBeNull());
+});
+
+test("tracing a row makes it a journey in one undo step, and the selection follows", async () => {
+  const { session, node, rowId } = await selectOrders();
+  // The gateway lists only this service once the row is a journey.
+  await expectText(screen.getByTestId("index"), "0");
+  act(() => startTracing(session));
+  const start = required(uiStore(session).get(traceSlice), "a trace");
+  const clicks = ["Order service", "Payment service", "Stripe", "Order service", "Cart DB"];
+  const trace = clicks.reduce((current, name) => withStep(shop, current, node(name).id), start);
+  expect(describeTrace(shop, trace)).toBe("Step 4: Order service calls Cart DB over a new connection.");
+  expect(previewOf(shop, trace).path.nodeIds).toContain(node("Gateway").id);
+
+  act(() => finishTracing(session, trace));
+  const { journeys, edges } = session.getDesign();
+  const route = journeys.get(selectedRowOf(session) ?? "")?.route;
+  const calls = route?.find(({ caller }) => caller === node("Order service").id)?.calls ?? [];
+  expect(calls.map(({ edge }) => edges.get(edge)?.target)).toEqual([node("Payment service").id, node("Cart DB").id]);
+  expect(uiStore(session).get(traceSlice)).toBeNull();
+  act(() => session.undo());
+  expect([session.getDesign().journeys.size, selectedRowOf(session)]).toEqual([shop.journeys.size, rowId]);
+});

@@ -1,0 +1,93 @@
+import { countVisits } from "#src/core/appearance/step-numbers.ts";
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { hasSetRate } from "#src/core/editing/rates/set-connection-rate.ts";
+import { edgesBehind, forwardsRequests, routableEdges } from "#src/core/paths/pass-through-path.ts";
+import { serviceSharesOf } from "#src/core/paths/service-shares.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
+import { type TrafficCell, trafficTableOf } from "#src/core/paths/traffic-table.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
+import { keyBy } from "#src/core/util/collections.ts";
+import { formatRate } from "#src/core/util/format.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+
+interface ServiceCell extends TrafficCell {
+  /** Null if the cell is a journey with a line of its own. */
+  readonly serviceId: string | null;
+}
+
+/** The calls that the selected journey or row makes over one connection. */
+export interface JourneyRate {
+  readonly journeyId: string;
+  /** At peak load, like the journey table and the rates that the user types. */
+  readonly perSecond: number;
+  readonly isSet: boolean;
+  /** The calls per request of the caller, if the user set them. */
+  readonly count: number | null;
+  /** The table's cell, if the connection brings that cell's requests to their service. */
+  readonly cell: ServiceCell | null;
+}
+
+/** Returns the highlighted journey's rates by edge ID. The client's card already shows the rate into its routers. */
+export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRate> {
+  const ui = uiStore(session);
+  const { design, report, load } = session.getState();
+  const { journeyId = "", path } = ui.get(journeyHighlightSlice) ?? {};
+  const result = findRow(report?.journeys, journeyId);
+  const journey = design.journeys.get(journeyIdOf(journeyId));
+  const rates = new Map<string, JourneyRate>();
+  if (!path || !result?.flow || !journey || ui.get(presentationSlice) || ui.get(traceSlice)) return rates;
+  const withRow = designWithRow(design, journeyId);
+  const row = withRow.journeys.get(journeyId);
+  const peak = row && row.users === undefined ? journeyRatePerSecond(withRow, row) : result.offeredPerSecond / load;
+  const entries = keyBy(edgesBehind(design, routableEdges(design, journey.source)), ({ edge }) => edge.id);
+  for (const [id, visits] of countVisits(result.flow.sequence).byEdge) {
+    const [edge, entry] = [design.edges.get(id), entries.get(id)];
+    if (edge === undefined || !path.edgeIds.has(id)) continue;
+    const isSet = hasSetRate(design, edge);
+    if (entry !== undefined && forwardsRequests(design, entry.target) && !isSet) continue;
+    const hasOwnRate = "ratePerSecond" in userSettings(edge);
+    const cell = entry === undefined || hasOwnRate ? null : cellAt(design, journey, journeyId, edge.target);
+    const count = setCountOf(edge, journey);
+    rates.set(id, { journeyId, perSecond: visits * peak, isSet: cell ? !cell.isGuess : isSet, count, cell });
+  }
+  return rates;
+}
+
+function cellAt(
+  design: Design,
+  { source, operation = "read" }: Journey,
+  id: string,
+  target: string,
+): ServiceCell | null {
+  const lines = trafficTableOf(design).find((client) => client.source === source)?.lines ?? [];
+  for (const { service, cells } of lines) {
+    const cell = cells[operation];
+    if (!cell?.id || (cell.id !== id && journeyIdOf(cell.id) !== id) || cell.journey?.users !== undefined) continue;
+    const services = service || !cell.journey ? [service] : [...serviceSharesOf(design, cell.journey).keys()];
+    if (services.length === 1 && services[0]?.copyIds.includes(target))
+      return { ...cell, serviceId: service?.id ?? null };
+  }
+  return null;
+}
+
+/** Returns the calls per request that the user set in a journey's route, or else on the connection. */
+export function setCountOf(edge: DesignEdge, journey?: Journey): number | null {
+  const { calls, ratePerSecond } = userSettings(edge);
+  const listed = listedCalls(journey ?? {}, edge.source);
+  const count = listed === null ? calls : listed.find((call) => call.edge === edge.id)?.calls;
+  return typeof count === "number" && count !== 1 && ratePerSecond === undefined ? count : null;
+}
+
+/** Whether a label already says what the user set, such as "10% of requests". */
+export function showsRate(label: string, { count, perSecond, cell }: JourneyRate): boolean {
+  const hasCount = count !== null && cell === null && /%|per request/.test(label);
+  return hasCount || label.split(", ").includes(formatRate(perSecond));
+}

@@ -1,0 +1,77 @@
+import { type ReactElement, useEffect, useState } from "react";
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
+import fieldStyles from "#src/editor/widgets/fields/field.module.css";
+import { Field } from "#src/editor/widgets/fields/field.tsx";
+import { listen } from "#src/editor/widgets/listen.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { focusItem } from "../focus.ts";
+import { AnchoredPopover } from "../insert/anchored-popover.tsx";
+import { applyRate, rateFormOf } from "./edit-rate.ts";
+import styles from "./rate.module.css";
+
+/** Edits a connection's rate next to its label. Enter or a click elsewhere applies it, and Escape discards it. */
+export function RateEditor({ edge }: { readonly edge: DesignEdge }): ReactElement | null {
+  const { session, canvas } = useCanvasTools();
+  const { id } = edge;
+  const own = useCanvas(({ journeyRates }) => journeyRates.get(id));
+  const center = useCanvas(({ labels, routes }) => labels.get(id)?.center ?? routes.get(id)?.label);
+  const [form] = useState(() => rateFormOf(session.getState(), edge, own));
+  const [text, setText] = useState(form.text);
+  const [error, setError] = useState<string>();
+  const close = (): void => canvas.setState({ rateEditorId: null });
+
+  // The popover reports Escape in the same way as a click elsewhere.
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (event.key !== "Escape" || isComposing(event)) return;
+      consumeEvent(event);
+      canvas.setState({ rateEditorId: null });
+      focusItem(id);
+    }
+    return listen(window, "keydown", onKeyDown, true);
+  }, [canvas, id]);
+
+  function submit(): boolean {
+    const problem = applyRate(session, edge, text, own);
+    if (problem === null) close();
+    else setError(problem);
+    return problem === null;
+  }
+
+  if (center === undefined) return null;
+  return (
+    <AnchoredPopover
+      label="Change rate"
+      box={{ x: center.x - 30, y: center.y - 11, width: 60, height: 22 }}
+      onClose={() => (text === form.text || text.trim() === "" ? close() : submit())}
+    >
+      <form
+        className={styles["form"]}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (submit()) focusItem(id);
+        }}
+      >
+        <Field label={form.label} hint={form.hint} error={error}>
+          {(ids) => (
+            <span className={fieldStyles["box"]} data-invalid={error !== undefined}>
+              <input
+                {...ids}
+                className={fieldStyles["input"]}
+                value={text}
+                autoComplete="off"
+                spellCheck={false}
+                onChange={({ target }) => {
+                  setText(target.value);
+                  setError(undefined);
+                }}
+              />
+            </span>
+          )}
+        </Field>
+      </form>
+    </AnchoredPopover>
+  );
+}

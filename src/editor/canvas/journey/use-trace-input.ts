@@ -1,0 +1,74 @@
+import { useLayoutEffect } from "react";
+import { callAll } from "#src/core/util/listeners.ts";
+import { stopTracing, type Trace, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { consumeEvent, hasShortcutModifier, isFormField, isWithin } from "#src/editor/widgets/dom-events.ts";
+import { listen } from "#src/editor/widgets/listen.ts";
+import type { CanvasTools } from "../canvas-context.ts";
+import { isCard } from "../canvas-store.ts";
+import { type Direction, directionOf, findNeighborInDirection } from "../directional-navigation.ts";
+import { focusItem, itemIdAt } from "../focus.ts";
+import { revealAndFocusItem } from "../keyboard/tab-order.ts";
+import { currentStepOf, finishTracing, withoutLastStep, withStep } from "./trace-steps.ts";
+
+const cardSelector = ".react-flow__node-component";
+const pointerEvents = ["pointerdown", "mousedown", "touchstart", "click", "dblclick"] as const;
+
+/** Takes the clicks on components and the keys that tracing uses, before the canvas can select or move anything. */
+export function useTraceInput(tools: CanvasTools): void {
+  useLayoutEffect(() => {
+    const { session } = tools;
+    const ui = uiStore(session);
+    const addStep = (trace: Trace, id: string): void => ui.set(traceSlice, withStep(session.getDesign(), trace, id));
+    const cardAt = (target: EventTarget | null): string | null =>
+      isWithin(target, cardSelector) ? itemIdAt(target) : null;
+
+    function onPointer(event: Event): void {
+      const trace = ui.get(traceSlice);
+      const id = cardAt(event.target);
+      const isPanning = (event instanceof MouseEvent && event.button !== 0) || session.getState().tool === "pan";
+      // A double-click would rename a connection or add text.
+      const isEdit = event.type === "dblclick" && isWithin(event.target, ".react-flow");
+      if (trace === null || isPanning || (id === null && !isEdit)) return;
+      event.stopPropagation();
+      if (event.type !== "click" || id === null) return;
+      addStep(trace, id);
+      focusItem(id);
+    }
+
+    function handleKey({ key, target, repeat }: KeyboardEvent, trace: Trace): boolean {
+      const id = cardAt(target);
+      const direction = directionOf(key);
+      if (key === "Escape") stopTracing(session);
+      else if (key === "Backspace") ui.set(traceSlice, withoutLastStep(trace));
+      else if (target !== document.body && !isWithin(target, ".react-flow")) return false;
+      else if (direction !== null) moveFocus(tools, id ?? currentStepOf(trace), direction);
+      else if (key === "Enter" && !isWithin(target, "button, a")) finishTracing(session, trace);
+      else if (key !== " " || id === null) return false;
+      else if (!repeat) addStep(trace, id);
+      return true;
+    }
+
+    function onKeyDown(event: KeyboardEvent): void {
+      const trace = ui.get(traceSlice);
+      const isInPopup = isFormField(event.target) || isWithin(event.target, "dialog, [role=dialog], [role=menu]");
+      if (trace !== null && !isInPopup && !hasShortcutModifier(event) && handleKey(event, trace)) consumeEvent(event);
+    }
+
+    const stops = [
+      listen(window, "keydown", onKeyDown, true),
+      ...pointerEvents.map((type) => listen(document, type, onPointer, true)),
+    ];
+    return () => callAll(stops);
+  }, [tools]);
+}
+
+function moveFocus(tools: CanvasTools, fromId: string, direction: Direction): void {
+  const { boxes, groups } = tools.canvas.getState();
+  const cards = [...boxes].filter(([id]) => {
+    const node = groups.design.nodes.get(id);
+    return node !== undefined && isCard(node);
+  });
+  const next = findNeighborInDirection(groups.design, new Map(cards), fromId, direction);
+  if (next !== null) revealAndFocusItem(tools, next);
+}

@@ -1,0 +1,9 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { movedJourneys } from "#src/core/paths/handled-by.ts";
+
+/** Returns a sentence about the other journeys whose guessed service changed with an edit, or an empty string. */
+export function describeMovedJourneys(before: Design, after: Design, editedId: string): string {
+  const names = movedJourneys(before, after, editedId).map((id) => journeyName(after, id));
+  return names.length === 0 ? "" : `This also changed the guessed route of ${names.join(", ")}.`;
+}
