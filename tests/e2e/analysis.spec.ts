@@ -3,7 +3,6 @@ import {
   analysisTab,
   answer,
   inspectorPane,
-  journeyRow,
   metricTile,
   openJourney,
   openSection,
@@ -136,14 +135,9 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await expect(metricTile(page, "p99 latency")).toContainText(new RegExp(`${p99} ms.*Shorten a link, SLO`));
   });
 
-  await test.step("a command focuses its section once, and a path selects its components", async () => {
-    await runCommand(page, "Show request paths");
-    const paths = paneSection(page, "Request paths");
-    await expect(paths.getByRole("heading", { name: "Request paths" })).toBeFocused();
-    await paths.getByRole("grid", { name: "Paths" }).getByRole("gridcell").first().click();
-    await expect(componentNode(page, "Create API")).toHaveClass(/selected/);
-    await expect(componentNode(page, "Redirect API")).not.toHaveClass(/selected/);
-    await expect(paths).toBeVisible();
+  await test.step("a command focuses its section", async () => {
+    await runCommand(page, "Show traces");
+    await expect(paneSection(page, "Traces").getByRole("heading", { name: "Traces" }).first()).toBeFocused();
   });
 
   await test.step("a risk selects its components", async () => {
@@ -199,7 +193,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await settings.getByRole("textbox", { name: "Peak-to-average ratio" }).fill("6");
     await expect(settings).toContainText(/Peak rate:?\s*76,400\/s/u);
     await openTab(page, "Overview");
-    await expect(journeyRow(page, "Shorten a link")).toContainText("6,940");
+    await expect(rate).toHaveAttribute("placeholder", "6,940");
   });
 });
 

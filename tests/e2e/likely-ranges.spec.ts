@@ -87,7 +87,7 @@ test("likely ranges arrive in place, equal the CLI's, and narrow if an input is 
 
   await test.step("the chart has a band, and the Assumptions page lists the inputs", async () => {
     const chart = await openSection(page, "Latency vs. load");
-    await expect(chart.getByText(/^Likely p99, open-ended/)).toBeVisible();
+    await expect(chart.getByText(/^Likely p99 range/)).toBeVisible();
     await chart.getByRole("button", { name: "Show as table" }).click();
     await expect(chart.getByRole("table", { name: /^Latency of/ })).toContainText(/Likely p99.*s to \d/);
     const inputs = await openSection(page, "Uncertain inputs");

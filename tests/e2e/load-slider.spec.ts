@@ -126,6 +126,8 @@ test("a short simulation refines the latency after the load settles", async ({ p
   await expect(tile).toHaveText(refinedText, { useInnerText: true });
 
   await tile.click();
+  await page.getByRole("button", { name: "Percentiles", exact: true }).click();
+  await page.getByRole("button", { name: /explain p99 latency$/ }).click();
   await expect(page.getByLabel(/^Explanation/)).toContainText(
     /short simulation \(±[\d.]+% at 95% confidence\), because/u,
   );

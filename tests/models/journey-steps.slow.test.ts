@@ -8,7 +8,6 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { applyConnectionEdit, planConnectionToggle } from "#src/core/editing/journeys/toggle-connection.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
-  describeAlternatives,
   describeStep,
   formatStepLatency,
   type JourneySteps,
@@ -83,7 +82,6 @@ describe("journey steps", () => {
     expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2 b (10 ms)", "3 c +40 ms", "4 d +3 ms"]);
     expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 45]);
     expect(steps.slowest?.nodeId).toBe("c");
-    expect(describeAlternatives(steps.steps)).toBe("");
   });
 
   it("don't show an overloaded alternative as a parallel call", () => {
@@ -101,9 +99,9 @@ describe("journey steps", () => {
     expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 22]);
   });
 
-  it("describe a load balancer's targets as alternatives", () => {
+  it("give a load balancer's copies one number", () => {
     const { steps } = stepsOf(reportOf(sketchFrom("users 10/s -> lb -> api a, api b")));
-    expect(describeAlternatives(steps)).toBe("A request goes to one of the components in step 2.");
+    expect(steps.map(({ label }) => label)).toEqual(["1", "2", "2"]);
   });
 
   it("number one alternative's calls before the next alternative", () => {
@@ -115,7 +113,6 @@ describe("journey steps", () => {
       "4 orders",
       "5 mysql",
     ]);
-    expect(describeAlternatives(steps)).toBe("A request takes step 2 or 4.");
   });
 
   it("count the response that completes a quorum", () => {

@@ -17,7 +17,7 @@ import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts
 import type { DisplayMetric } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics, workloadMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
-import { hopMetrics, latencyTargetMetric, pathMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
+import { hopMetrics, latencyTargetMetric } from "#src/core/metrics/definitions/path-metrics.ts";
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import { priorityMetrics, quotaMetrics } from "#src/core/metrics/definitions/priority-and-quota-metrics.ts";
 import { rateLimitMetrics } from "#src/core/metrics/definitions/rate-limit-metrics.ts";
@@ -91,13 +91,12 @@ export function listReportMetrics(report: SolverReport): readonly BoundMetric[] 
 }
 
 function bindJourneyMetrics(journey: SolverReport["journeys"][number]): readonly BoundMetric[] {
-  const { id, paths, breakdown, targets, closed } = journey;
+  const { id, breakdown, targets, closed } = journey;
   return [
     ...bindMetrics("journey", journeyMetrics, journey, { id }),
     ...bindMetrics("compared-journey", comparedJourneyMetrics, journey, { id }),
     ...bindMetrics("journey-cost", journeyCostMetrics, journey, { id }),
     ...bindMetrics("closed", closedJourneyMetrics, closed, { id }),
-    ...paths.flatMap((row, path) => bindMetrics("path", pathMetrics, row, { journey: id, path })),
     ...breakdown.flatMap((hop) => bindMetrics("hop", hopMetrics, hop, { journey: id, node: hop.node })),
     ...targets.flatMap((row, target) => bindMetrics("target", { actualMs: latencyTargetMetric }, row, { id, target })),
   ];

@@ -91,7 +91,7 @@ const ignoredPaths = [
   /^nodes\[\]\.(offeredUtilization|unclippedUtilization|completedPerSecond|cache\.(weighedR|r)eadsPerSecond)$/,
   /\.imbalance\.(expected|range99)OverMean|\.rateLimit\.(askedPerSecond|waitMs\.p99|mostAtOnce\.windowMs)$/,
   /^cost\.lines\[\]\.(quantity|monthlyCost)$|\.missProbability$/,
-  /\.(cutSetCount|downtimeRangeMinutesPerYear\[\])$|\.paths\[\]\.latencyMs\.(mean|p90|p95|p999)$/,
+  /\.(cutSetCount|downtimeRangeMinutesPerYear\[\])$|\.paths\[\]\./,
   /\.backlog\.(outageMinute\.\w+|rebalance\.(backlog|drainMs))$|\.doubling\.(instances|longestWaitMs)$/,
   /^data\.replicas\[\]\.(appliesPerSecond|lagMs\.(p50|p90|p95|p999))$|\.oneLost\.lossMs$|\.meanUtilization$/,
   /^data\.(volume\.(writesPerSecond|copies|bytesAfterYear)|recovery\[\]\.\w+\.least)$/,

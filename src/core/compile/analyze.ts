@@ -226,6 +226,8 @@ export interface ReportOptions {
   readonly pathsOf?: readonly string[];
   /** Adds each journey's `flow`, for drawing it on the canvas. Defaults to false. */
   readonly withFlows?: boolean;
+  /** IDs of the journeys whose `flow` gets its `tail`, which takes a sample of requests. Defaults to none. */
+  readonly tailsOf?: readonly string[];
   /**
    * Skips metrics that the findings and summary tables don't use: exact design-wide downtime (only bounds remain), each
    * node's effect on availability, and p99.9 latency unless an SLO is near it. Defaults to false.

@@ -14,7 +14,7 @@ interface LatencyCurves {
   readonly band: readonly Series[];
 }
 
-export const bandLabel = "Likely p99, open-ended where overload is possible";
+export const bandLabel = "Likely p99 range, because some inputs are guesses";
 
 /** Returns the points that were computed for a journey. */
 export function curveOf(curve: readonly LoadCurvePoint[], journeyId: string): readonly LoadCurvePoint[] {

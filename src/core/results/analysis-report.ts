@@ -137,8 +137,6 @@ export interface JourneyReport extends JourneyOutageReport {
     readonly isRest?: true;
     readonly latencyMs: Percentiles;
   }[];
-  /** Set in the editor if `paths` wasn't computed because nothing on screen shows it. */
-  readonly arePathsPending?: true;
   /** Set only in the editor. */
   readonly flow?: JourneyFlowReport;
   readonly breakdown: readonly {
@@ -154,8 +152,9 @@ export interface JourneyReport extends JourneyOutageReport {
 }
 
 /** The requests of a journey that one service and its copies handle. Its `id` is a row ID. */
-export interface ServiceReport extends JourneyReport {
+export interface ServiceReport extends Omit<JourneyReport, "services"> {
   readonly node: string;
+  readonly services?: never;
 }
 
 export interface NodeReport extends NodeDemand {

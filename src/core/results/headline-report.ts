@@ -9,7 +9,7 @@ export interface HeadlineReport
   readonly data: Pick<AnalysisReport["data"], "sharding">;
 }
 
-type JourneyDetail = "paths" | "arePathsPending" | "flow" | "breakdown" | "monthlyCost" | "costPerMillionRequests";
+type JourneyDetail = "paths" | "flow" | "breakdown" | "monthlyCost" | "costPerMillionRequests";
 
 export interface JourneyHeadline extends Omit<JourneyReport, JourneyDetail | "latencyMs" | "services"> {
   readonly latencyMs: Pick<Percentiles, "mean" | "p99">;

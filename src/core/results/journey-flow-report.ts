@@ -10,6 +10,12 @@ export interface FlowStepReport {
   readonly latency: NodeLatency | null;
 }
 
+/** A node's part of the mean latency of a journey's slowest 1% of requests. */
+export interface TailStepReport {
+  readonly node: string;
+  readonly addedMs: number;
+}
+
 /** Where a journey's requests go. Pass it to `journeySteps` to display it. */
 export interface JourneyFlowReport {
   readonly steps: readonly FlowStepReport[];
@@ -17,6 +23,8 @@ export interface JourneyFlowReport {
   readonly nodes: readonly string[];
   readonly edges: readonly string[];
   readonly sequence: JourneySequence;
+  /** The steps of the slowest 1% of requests. Set only on request, and null if they can't be computed. */
+  readonly tail?: readonly TailStepReport[] | null;
 }
 
 /** The fields of a report that say where requests go. They include no metrics. */

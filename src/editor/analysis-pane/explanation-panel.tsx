@@ -5,9 +5,10 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
+import { isTailStatistic } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { usePaths } from "#src/editor/shared/journeys/use-paths.ts";
+import { useTail } from "#src/editor/shared/journeys/use-tail.ts";
 import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -32,7 +33,7 @@ export function Formula({ metric }: { readonly metric: MetricReference }): React
 /** Shows how a metric is computed, and updates as the load changes. Escape closes the panel. */
 export function ExplanationPanel() {
   const metric = useSession((state) => state.explainedMetric);
-  usePaths(metric?.of === "path" ? metric.journey : null);
+  useTail(metric?.of === "journey" && isTailStatistic(metric.figure) ? metric.id : null);
   const explanation = useExplanation(metric);
   if (metric === null || explanation === null) return null;
   return <OpenPanel metric={metric} explanation={explanation} />;

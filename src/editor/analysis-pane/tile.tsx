@@ -26,10 +26,12 @@ interface TileProps {
   readonly page: PanePage;
   /** A quiet tile has no warning color or icon. */
   readonly isQuiet?: boolean;
+  /** Replaces the explanation as the result of a click. */
+  readonly onClick?: (() => void) | undefined;
 }
 
 /** One number, with its likely range as a bar. The tooltip and the explanation have the details. */
-export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
+export function Tile({ tile, page, isQuiet = false, onClick }: TileProps): ReactElement {
   const session = useSessionCommands();
   const { label, value, unit, likely, spread, status, subject = "", detail, description, metric } = tile;
   const isAlert = !isQuiet && (status === "near" || status === "missed");
@@ -47,7 +49,7 @@ export function Tile({ tile, page, isQuiet = false }: TileProps): ReactElement {
           className={styles["tile"]}
           data-status={status}
           data-alert={isAlert || undefined}
-          onClick={() => (metric ? session.explain(metric) : session.showPage(page))}
+          onClick={onClick ?? (() => (metric ? session.explain(metric) : session.showPage(page)))}
         >
           {label} {isAlert ? <TriangleAlert size={13} /> : null}
           <span className={styles["value"]} translate="no">

@@ -273,7 +273,7 @@ export function createSession(options: SessionOptions): Session {
       backgroundAnalyses.stop("likely");
       analysis.loadChanged();
     },
-    subscribeToPaths: analysis.subscribeToPaths,
+    subscribeToTail: analysis.subscribeToTail,
     subscribeToCurve: analysis.subscribeToCurve,
     showPage: (page) => setState({ requestedPage: { page } }),
     setMetricsVisibility: unlessRedacted((metricsVisibility) => setState({ metricsVisibility })),

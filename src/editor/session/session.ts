@@ -235,8 +235,8 @@ export interface Session {
   select(nodes: Iterable<string>, edges: Iterable<string>): void;
   setTool(tool: Tool): void;
   setLoad(load: number): void;
-  /** Includes the journey's paths in the report until the returned function is called. */
-  subscribeToPaths(journey: string): () => void;
+  /** Includes the slowest 1% of a journey or row in the report until the returned function is called. */
+  subscribeToTail(journey: string): () => void;
   /** Computes the load curve until the returned function is called. Large designs have no curve otherwise. */
   subscribeToCurve(): () => void;
   showPage(page: PanePage): void;

@@ -71,7 +71,7 @@ export const formerLabels: readonly { readonly id: string; readonly synonyms: re
   { id: "pane-costs", synonyms: ["Show what it costs"] },
   { id: "pane-traffic", synonyms: ["Show the traffic", "Show traffic"] },
   { id: "pane-overview", synonyms: ["Show the overview"] },
-  { id: "pane-paths", synonyms: ["Show the paths", "Show paths"] },
+  { id: "pane-paths", synonyms: ["Show the paths", "Show paths", "Show request paths"] },
   { id: "pane-capacity", synonyms: ["Show the capacity table", "Show capacity"] },
   { id: "pane-load-curve", synonyms: ["Show the load curve", "Show load curve"] },
   { id: "pane-data", synonyms: ["Show the data tables", "Show data"] },

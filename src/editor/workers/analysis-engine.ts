@@ -111,9 +111,9 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
     },
     changeLoad(request) {
       if (latest === null) return;
-      const { load, withCurve, pathsOf = [] } = latest;
-      const hasPaths = isSubset(request.pathsOf ?? [], pathsOf);
-      if (request.load === load && hasPaths && request.withCurve === withCurve) return;
+      const { load, withCurve, tailsOf = [] } = latest;
+      const hasTails = isSubset(request.tailsOf ?? [], tailsOf);
+      if (request.load === load && hasTails && request.withCurve === withCurve) return;
       latest = { ...latest, ...request };
       sendLoadIfChanged();
     },

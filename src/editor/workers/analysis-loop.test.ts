@@ -87,14 +87,15 @@ test("a slow search for max throughput doesn't delay the other metrics or change
   expect(slow.reports().at(-1)).toEqual(quick.reports().at(-1));
 });
 
-test("paths are computed only for the requested journeys", async () => {
+test("the slowest 1% is computed only for the requested journeys", async () => {
   const { analyze, changeLoad, reports } = startAnalysisLoop();
   await analyze(design(50));
-  await changeLoad(1, { pathsOf: ["j"] });
-  const [before, after] = reports().map(({ journeys }) => journeys[0]);
-  expect(before).toMatchObject({ paths: [], arePathsPending: true });
-  expect(after?.paths.map(({ nodes }) => nodes)).toEqual([["client", "api"]]);
-  expect(after).not.toHaveProperty("arePathsPending");
+  await changeLoad(1, { tailsOf: ["j"] });
+  const [before, after] = reports().map(({ journeys }) => journeys[0]?.flow);
+  expect(before).not.toHaveProperty("tail");
+  // This M/M/1 queue's latency is exponential with a mean of 20 ms, so its slowest 1% average the p99 plus 20 ms.
+  const apiMs = after?.tail?.find(({ node }) => node === "api")?.addedMs ?? 0;
+  expect(apiMs / (0.5 + 20 * Math.log(100) + 20)).toBeCloseTo(1, 1);
 });
 
 /**

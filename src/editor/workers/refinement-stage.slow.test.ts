@@ -23,7 +23,7 @@ test("refines only the load that the slider settles on, and remembers the result
   await untilCount(2);
   await changeLoad(1);
   const refined = reports().at(-1);
-  for (const load of [0.01, 1]) await changeLoad(load, { pathsOf: ["j"] });
+  for (const load of [0.01, 1]) await changeLoad(load, { tailsOf: ["j"] });
   expect(reports().map(describeReport)).toEqual([
     "0.9 approximation",
     "1 approximation",

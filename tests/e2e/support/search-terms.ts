@@ -20,7 +20,7 @@ export const searchTerms: readonly SearchTerms[] = [
     synonyms: "latency, p99, tail latency, response time, p99 latency, end-to-end latency, how fast is it",
   },
   { label: "Show latency percentiles", synonyms: "p50, p95, percentiles, 95th percentile" },
-  { label: "Show request paths", synonyms: "latency breakdown, critical path, waterfall" },
+  { label: "Show latency by step", synonyms: "latency breakdown, critical path, waterfall" },
   { label: "Show traces", synonyms: "traces, spans" },
   {
     label: "Show utilization by component",

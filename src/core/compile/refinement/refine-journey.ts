@@ -4,6 +4,7 @@ import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sket
 import type { Measured, PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 import type { JourneyReport, Percentiles } from "#src/core/results/analysis-report.ts";
+import type { FlowStepReport, JourneyFlowReport, TailStepReport } from "#src/core/results/journey-flow-report.ts";
 import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
@@ -193,5 +194,29 @@ export function withRefinedLatency(
     latency: latency && { ...latency, addedMs: latency.addedMs * factor, ownMs: latency.ownMs * factor },
   }));
   const sequence = refineSequence(flow, scaled, addedWaitMs);
-  return { ...journey, ...refined, paths, breakdown, flow: { ...flow, steps: scaled, sequence } };
+  const tail = flow.tail && refineTail(flow, scaled, (after.p99 ?? 0) / (before.p99 || 1));
+  return {
+    ...journey,
+    ...refined,
+    paths,
+    breakdown,
+    flow: { ...flow, steps: scaled, sequence, ...(tail && { tail }) },
+  };
+}
+
+/** Each step of the tail changes as its mean did, and their sum changes as the p99 did. */
+function refineTail(
+  { steps, tail }: JourneyFlowReport,
+  refinedSteps: readonly FlowStepReport[],
+  p99Factor: number,
+): readonly TailStepReport[] {
+  const meanAt = (list: readonly FlowStepReport[], id: string): number =>
+    list.find(({ node }) => node === id)?.latency?.addedMs ?? 0;
+  const totalOf = (list: readonly TailStepReport[]): number => sumBy(list, ({ addedMs }) => addedMs);
+  const changed = (tail ?? []).map(({ node, addedMs }) => {
+    const meanMs = meanAt(steps, node);
+    return { node, addedMs: meanMs > 0 ? (addedMs * meanAt(refinedSteps, node)) / meanMs : addedMs };
+  });
+  const factor = (p99Factor * totalOf(tail ?? [])) / (totalOf(changed) || 1);
+  return changed.map(({ node, addedMs }) => ({ node, addedMs: addedMs * factor }));
 }

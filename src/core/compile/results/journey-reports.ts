@@ -1,8 +1,9 @@
 import { isScheduledJourney } from "#src/core/design/queries.ts";
 import type { JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyResult, NodeLatency } from "#src/core/engine/model/solution.ts";
+import { sharedBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
-import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
+import type { JourneyFlowReport, TailStepReport } from "#src/core/results/journey-flow-report.ts";
 import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { buildSequence } from "../sequence/build-sequence.ts";
@@ -22,6 +23,7 @@ import type { LoadIndependent, SolvedDesign } from "./solved-design.ts";
 
 interface JourneyReportOptions {
   readonly pathsOf?: readonly string[];
+  readonly tailsOf?: readonly string[];
   readonly isBrief?: boolean;
   readonly withFlows?: boolean;
   readonly withBreakdown: boolean;
@@ -32,7 +34,7 @@ export function journeyReporter(
   { compiled, solution, loadIndependent, unmodeled }: SolvedDesign,
   costs: Costs,
   budget: ReportBudget,
-  { pathsOf, isBrief = false, withFlows = false, withBreakdown, isHeadline }: JourneyReportOptions,
+  { pathsOf, tailsOf = [], isBrief = false, withFlows = false, withBreakdown, isHeadline }: JourneyReportOptions,
 ): (journey: JourneyResult, index: number) => SolverJourney {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
@@ -63,6 +65,12 @@ export function journeyReporter(
     });
     const { monthlyCost, costPerMillionRequests } = isHeadline ? noCosts : costs.ofJourney(index);
     const hasPaths = pathsOf === undefined || pathsOf.includes(id);
+    const flowWithTail = (): JourneyFlowReport => {
+      const { flow } = journey;
+      const report = flowReport(compiled, index, flow);
+      if (!tailsOf.includes(id)) return report;
+      return { ...report, tail: latencyMs.p99 === null ? null : tailReport(flow, nodeId) };
+    };
     return {
       id,
       ...(isScheduledJourney(compiled.resolved.design, id) && { isScheduled: true as const }),
@@ -85,8 +93,7 @@ export function journeyReporter(
       targets,
       saturated,
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
-      ...(!hasPaths && { arePathsPending: true as const }),
-      ...(withFlows && { flow: flowReport(compiled, index, journey.flow) }),
+      ...(withFlows && { flow: flowWithTail() }),
       breakdown: (withBreakdown ? journey.breakdown : []).map((entry) => ({
         node: nodeId(entry.node),
         visits: entry.visits,
@@ -117,6 +124,11 @@ export function flowReport(compiled: CompiledDesign, journey: number, flow: Jour
     edges: [...flow.edges].map((edge) => edgeIds[edge] ?? ""),
     sequence: buildSequence(compiled, journey, flow),
   };
+}
+
+function tailReport({ tailMsByNode }: JourneyFlow, nodeId: (node: number) => string): readonly TailStepReport[] | null {
+  const byNode = tailMsByNode && sharedBudget().run(tailMsByNode);
+  return byNode ? [...byNode].map(([node, addedMs]) => ({ node: nodeId(node), addedMs })) : null;
 }
 
 function pathReports(

@@ -161,6 +161,8 @@ export interface JourneyTrace {
 export interface JourneyFlow extends JourneyTrace {
   /** Null if the journey's latency is unbounded or unknown. */
   readonly latencyByNode: ReadonlyMap<number, NodeLatency> | null;
+  /** Samples each node's part of the mean latency of the slowest 1% of requests. Set along with `latencyByNode`. */
+  readonly tailMsByNode?: () => ReadonlyMap<number, number> | null;
   readonly times: HandlerTimes | null;
   readonly fallbackProbability: FallbackProbability;
 }

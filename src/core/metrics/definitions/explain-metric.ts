@@ -3,8 +3,9 @@ import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, Priority } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport } from "#src/core/results/data-store-report.ts";
+import { findRow as findJourneyOrRow } from "#src/core/results/journey-rows.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -49,7 +50,7 @@ import {
 } from "./metric-subjects.ts";
 import { nodeMetrics, workloadMetrics } from "./node-metrics.ts";
 import { cutSetMetrics, designOutageMetrics, outageMetrics } from "./outage-metrics.ts";
-import { hopMetrics, latencyTargetMetric, pathMetrics } from "./path-metrics.ts";
+import { hopMetrics, latencyTargetMetric } from "./path-metrics.ts";
 import { peakBacklogMetrics } from "./peak-backlog-metrics.ts";
 import { priorityMetrics, quotaMetrics } from "./priority-and-quota-metrics.ts";
 import { rateLimitMetrics } from "./rate-limit-metrics.ts";
@@ -92,9 +93,9 @@ const journeyOrAll = ({ design }: ExplanationContext, { id }: ByOptionalId): Sub
 
 const findNode = ({ nodes }: AnalysisReport, { id }: ById) => itemById(nodes, id);
 const findEdge = ({ edges }: AnalysisReport, { id }: ById) => itemById(edges, id);
-const findJourney = ({ journeys }: AnalysisReport, { id }: ById) => itemById(journeys, id);
+const findJourney = ({ journeys }: AnalysisReport, { id }: ById) => findJourneyOrRow(journeys, id);
 const findOutages = ({ outages, journeys }: AnalysisReport, { id }: ByOptionalId) =>
-  id === null ? outages : itemById(journeys, id);
+  id === null ? outages : findJourneyOrRow<JourneyReport>(journeys, id);
 const byNode = <Row extends { readonly node: string }>(rows: readonly Row[] | undefined, id: string) =>
   rows?.find(({ node }) => node === id);
 
@@ -187,15 +188,6 @@ const families = {
     const journey = findJourney(report, key);
     return withExactness(journey?.targets[key.target], journey);
   }),
-  path: family(
-    pathMetrics,
-    (context, key: { journey: string; path: number }) => journeySubject(context, { id: key.journey }),
-    ({ journeys }, key) => {
-      const journey = itemById(journeys, key.journey);
-      return withExactness(journey?.paths[key.path], journey);
-    },
-    (_design, { path }) => `path ${path + 1}`,
-  ),
   hop: family(
     hopMetrics,
     (context, key: { journey: string; node: string }) => nodeSubject(context, { id: key.node }),

@@ -6,6 +6,7 @@ import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
+import { formatStepDuration, tailSteps } from "../diagrams/journey-steps.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
 import { formatMissingLatency, formatOutcome, formatWorstShare } from "../text/outcome-text.ts";
 import { lacksLatency } from "../worst-journey.ts";
@@ -21,6 +22,8 @@ const totalMs = ({ serviceMs, waitMs, networkMs }: LatencyContribution): number 
 const tails = { mean: 1, p50: 0.5, p90: 0.1, p95: 0.05, p99: 0.01, p999: 0.001 } as const;
 type Statistic = keyof typeof tails;
 
+const unboundedText = "A component on this journey is saturated, so latency grows without bound.";
+
 /** Returns the text for a missing latency, or for a percentile whose requests fail in an overload. Otherwise null. */
 export function replaceLatency(journey: JourneyReport, name: Statistic, report?: { verdict: Verdict }): string | null {
   const { latencyMs, outcome } = journey;
@@ -28,6 +31,38 @@ export function replaceLatency(journey: JourneyReport, name: Statistic, report?:
   if (report === undefined || outcome === null || !lacksLatency(report.verdict, journey)) return null;
   return sharesOf(outcome).failed > tails[name] ? formatWorstShare(outcome) : null;
 }
+
+/** Whether a journey metric's explanation lists the steps of the slowest 1%, which it needs in the report. */
+export function isTailStatistic(name: string): boolean {
+  return name === "p99" || name === "p999";
+}
+
+const meanExplanation: Pick<MetricDefinition<JourneyReport>, "substituted" | "breakdown"> = {
+  substituted: ({ latencyMs, breakdown }, { design }) =>
+    latencyMs.mean === null
+      ? unboundedText
+      : `Mean: ${breakdown.map((entry) => `${nodeName(design, entry.node)} ${formatDurationMs(totalMs(entry))}`).join(" + ")}`,
+  breakdown: ({ breakdown }, { design }) =>
+    breakdown.map((entry) => [
+      `${nodeName(design, entry.node)} × ${formatNumber(entry.visits)}: service ${formatDurationMs(entry.serviceMs)}, queueing ${formatQueueDelay(entry.waitMs)}, network ${formatDurationMs(entry.networkMs)}`,
+      formatDurationMs(totalMs(entry)),
+    ]),
+};
+
+const tailExplanation: typeof meanExplanation = {
+  substituted: ({ latencyMs, targets, flow }, { design }) => {
+    if (latencyMs.mean === null) return unboundedText;
+    const { meanMs = null, slowest = null } = (flow && tailSteps(flow)) ?? {};
+    const threshold = `The slowest 1% of requests take at least ${formatLatency(latencyMs.p99, targets)}.`;
+    if (meanMs === null || slowest === null) return threshold;
+    return `${threshold} They average ${formatStepDuration(meanMs)}, and ${nodeName(design, slowest.nodeId)} adds the most.`;
+  },
+  breakdown: ({ flow }, { design }) =>
+    ((flow && tailSteps(flow))?.steps ?? []).map(({ nodeId, addedMs }) => [
+      nodeName(design, nodeId),
+      formatStepDuration(addedMs ?? 0),
+    ]),
+};
 
 const latencyMetric = (percentile: Statistic, label: string = percentile): MetricDefinition<JourneyReport> => ({
   title: `${label} latency`,
@@ -42,15 +77,7 @@ const latencyMetric = (percentile: Statistic, label: string = percentile): Metri
       : percentile === "mean"
         ? "The sum over components of visits × (queueing delay + service time) + network time. Parallel calls count their slowest branch."
         : percentileFormula,
-  substituted: ({ latencyMs, breakdown }, { design }) =>
-    latencyMs[percentile] === null
-      ? "A component on this journey is saturated, so latency grows without bound."
-      : `Mean: ${breakdown.map((entry) => `${nodeName(design, entry.node)} ${formatDurationMs(totalMs(entry))}`).join(" + ")}`,
-  breakdown: ({ breakdown }, { design }) =>
-    breakdown.map((entry) => [
-      `${nodeName(design, entry.node)} × ${formatNumber(entry.visits)}: service ${formatDurationMs(entry.serviceMs)}, queueing ${formatQueueDelay(entry.waitMs)}, network ${formatDurationMs(entry.networkMs)}`,
-      formatDurationMs(totalMs(entry)),
-    ]),
+  ...(isTailStatistic(percentile) ? tailExplanation : meanExplanation),
 });
 
 export const journeyMetrics = metricsOf<JourneyReport>()({

@@ -3,6 +3,7 @@ import { replicationEdge } from "#src/core/compile/resolve/replica-sets.ts";
 import { settingsByJourney } from "#src/core/design/edge-settings.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { limitsOf } from "../headline-metrics.ts";
@@ -49,7 +50,7 @@ export function edgeSubject({ design, report }: ExplanationContext, { id }: ById
 }
 
 export function journeySubject({ design, report }: ExplanationContext, { id }: ById): Subject | null {
-  const journey = design.journeys.get(id);
+  const journey = designWithRow(design, id).journeys.get(id);
   if (journey === undefined) return null;
   const closed = itemById(report.journeys, id)?.closed;
   const isRecorded = journey.arrivals?.pattern === "trace";

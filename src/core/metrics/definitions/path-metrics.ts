@@ -5,30 +5,8 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { latencyDigits } from "#src/core/util/precision.ts";
 import { type MetricDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
 
-type Path = JourneyReport["paths"][number];
-
 export const percentileFormula =
   "A percentile of the combined latency distribution: sequential calls add up, parallel calls count the slowest, and branches count by their probability";
-
-const latencyMetric = (percentile: keyof Path["latencyMs"]): MetricDefinition<Path> => ({
-  title: `${percentile} path latency`,
-  shortTitle: percentile,
-  unit: "time",
-  read: ({ latencyMs }) => latencyMs[percentile],
-  formula: percentileFormula,
-});
-
-export const pathMetrics = metricsOf<Path>()({
-  share: {
-    title: "path probability",
-    shortTitle: "Requests",
-    unit: "share",
-    formula: "The product of the path's branch probabilities: cache hits and misses, conditions, routes, and failures",
-    exactness: exact("Probabilities along the path", "Product of branch probabilities"),
-  },
-  p50: latencyMetric("p50"),
-  p99: latencyMetric("p99"),
-});
 
 type LatencyContribution = JourneyReport["breakdown"][number];
 

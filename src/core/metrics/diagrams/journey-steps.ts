@@ -1,7 +1,7 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
-import { ascending, keyBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { withoutScheduledJobs } from "../worst-journey.ts";
@@ -12,7 +12,7 @@ export interface JourneyStep extends Placement {
   readonly nodeId: string;
   /** The sequence's number for the first call to the component. Copies share a number, and the source has "0". */
   readonly label: string;
-  /** Mean visits per request. Below 1 if only some requests get here. Null if latency is unbounded. */
+  /** Mean visits per request. Below 1 if only some requests get here. Null if unknown. */
   readonly visits: number | null;
   /** The step's part of the journey's mean latency. Null if latency is unbounded. */
   readonly addedMs: number | null;
@@ -72,6 +72,22 @@ export const journeySteps = memoize((flow: JourneyFlowReport): JourneySteps => {
   };
 });
 
+export type TimedSteps = Pick<JourneySteps, "steps" | "meanMs" | "slowest">;
+
+/** Returns the steps of the slowest 1% of requests, which add up to their mean latency. Null if the flow has no tail. */
+export const tailSteps = memoize((flow: JourneyFlowReport): TimedSteps | null => {
+  if (!flow.tail) return null;
+  const byNode = keyBy(flow.tail, ({ node }) => node);
+  const steps = flow.steps.map((step): FlowStepReport => {
+    const addedMs = byNode.get(step.node)?.addedMs ?? 0;
+    return { ...step, latency: { visits: 0, addedMs, ownMs: addedMs } };
+  });
+  const placed = journeySteps({ ...flow, steps });
+  const shown = placed.steps.map((step) => ({ ...step, visits: null }));
+  const slowest = shown.find(({ nodeId }) => nodeId === placed.slowest?.nodeId) ?? null;
+  return { steps: shown, meanMs: placed.meanMs, slowest };
+});
+
 /** Adds a database's replicas to the database, because they share a card. Sorts the steps by position. */
 function mergeReplicas(steps: readonly FlowStepReport[]): readonly FlowStepReport[] {
   const byNode = new Map<string, FlowStepReport>();
@@ -107,18 +123,6 @@ function formatStepVisits({ visits }: JourneyStep): string {
   if (visits === null || Math.abs(visits - 1) < 0.005) return "";
   if (visits < 1) return `${formatPercent(visits, { digits: 2 })} of requests`;
   return `${formatNumber(visits)} calls per request`;
-}
-
-/** Returns a sentence such as "A request takes step 4 or 7." for the first set of alternative steps, or an empty string. */
-export function describeAlternatives(steps: readonly JourneyStep[]): string {
-  const first = steps.find(({ alternativeTo }) => alternativeTo !== null)?.alternativeTo;
-  const group = steps.filter(({ nodeId, alternativeTo }) => nodeId === first || alternativeTo === first);
-  if (group.length < 2) return "";
-  const labels = unique(group.map(({ label }) => label));
-  const last = labels.pop();
-  if (labels.length === 0) return `A request goes to one of the components in step ${last}.`;
-  if (labels.length > 3) return `A request takes one of ${labels.length + 1} paths from step ${labels[0]}.`;
-  return `A request takes step ${labels.join(", ")}${labels.length > 1 ? "," : ""} or ${last}.`;
 }
 
 /** Explains a step, such as "Step 4 adds 2 ms to the mean latency (20% of requests)". */

@@ -1,10 +1,8 @@
-import { directCalls, type JourneySequence, type SequenceItem } from "#src/core/results/journey-sequence.ts";
+import type { JourneySequence, SequenceItem } from "#src/core/results/journey-sequence.ts";
 
 export interface Placement {
   readonly startMs: number;
   readonly isSequential: boolean;
-  /** If requests call this component instead of another one, the ID of the first of the alternatives. */
-  readonly alternativeTo: string | null;
 }
 
 /**
@@ -33,17 +31,13 @@ export function placeComponents(
   function placeItem(item: SequenceItem, at: Placement): number {
     if (item.type === "call") {
       if (item.mode === "async" || item.mode === "replication") return at.startMs;
-      return placeAll(item.items, { ...at, startMs: addBar(item.target, at), alternativeTo: null });
+      return placeAll(item.items, { ...at, startMs: addBar(item.target, at) });
     }
-    const isParallel = item.type === "parallel";
-    const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
-    return item.branches.reduce((endMs, { items }, index) => {
-      const branch = isParallel ? { ...at, isSequential: false } : index === 0 ? at : { ...at, alternativeTo };
-      return endMs + placeAll(items, branch) - at.startMs;
-    }, at.startMs);
+    const branch = item.type === "parallel" ? { ...at, isSequential: false } : at;
+    return item.branches.reduce((endMs, { items }) => endMs + placeAll(items, branch) - at.startMs, at.startMs);
   }
 
-  const top = { alternativeTo: null, isSequential: false };
+  const top = { isSequential: false };
   const startMs = addBar(sequence.source, { ...top, startMs: 0 });
   let endMs = placeAll(sequence.items, { ...top, startMs, isSequential: true });
   // A very long sequence omits some components.

@@ -1,4 +1,5 @@
 import { useMemo, useState } from "react";
+import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
@@ -6,10 +7,11 @@ import { liveTiles } from "#src/core/metrics/live-tiles.ts";
 import type { MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";
 import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { showSlowestSteps } from "#src/editor/shared/journeys/step-mode.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useHeadline, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { Tile, TileGrid } from "../tile.tsx";
 import { describeMissingReport } from "./answer.tsx";
@@ -21,10 +23,23 @@ export function MetricTiles() {
   return (
     <TileGrid aria-label="Key metrics" data-ranges={likely !== null}>
       <Tile tile={throughput} page="load-curve" isQuiet />
-      <Tile tile={latency} page="percentiles" />
+      <LatencyTile tile={latency} />
       <Tile tile={availability} page="availability" />
       <Tile tile={cost} page="cost" />
     </TileGrid>
+  );
+}
+
+/** Opens the slowest 1% of the tile's journey. */
+function LatencyTile({ tile }: { readonly tile: Tiles["latency"] }) {
+  const session = useSessionCommands();
+  const { metric } = tile;
+  const showSteps = (id: string): void => {
+    showSlowestSteps(session, id);
+    session.showPage("journeys");
+  };
+  return (
+    <Tile tile={tile} page="percentiles" onClick={metric?.of === "journey" ? () => showSteps(metric.id) : undefined} />
   );
 }
 
@@ -32,7 +47,7 @@ function useTiles(likely: LikelyRanges | null): Tiles {
   const design = useDesign();
   const headline = useHeadline();
   const reason = useSession(describeMissingReport);
-  const journeyId = useUi(selectedJourneySlice);
+  const journeyId = useSelectedRow();
   const live = useUi(playbackSlice, (state) => state.live);
   const tiles = useMemo(
     () =>
@@ -47,6 +62,7 @@ function useTiles(likely: LikelyRanges | null): Tiles {
   const [throughput, setThroughput] = useState(tiles.throughput);
   const isStale = headline !== null && isLimitPending(headline) && throughput.metric !== undefined;
   if (!isStale && throughput !== tiles.throughput) setThroughput(tiles.throughput);
-  if (headline !== null && live !== null) return { ...tiles, ...liveTiles(design, headline, journeyId, live) };
+  if (headline !== null && live !== null)
+    return { ...tiles, ...liveTiles(design, headline, journeyId && journeyIdOf(journeyId), live) };
   return isStale ? { ...ranged, throughput } : ranged;
 }

@@ -50,7 +50,8 @@ export function LoadCurveSection(props: JourneyViewProps) {
     },
   }));
   const scaling = report.withScaling ? "This chart shows the current instance counts, without scaling." : "";
-  const note = joinNonEmpty([describeChartScope(props), scaling], " ");
+  const total = journey.services ? `The curve covers all services of ${journeyName(props.design, journey.id)}.` : "";
+  const note = joinNonEmpty([total, describeChartScope(props), scaling], " ");
   return (
     <PaneSection
       id="load-curve"

@@ -1,9 +1,10 @@
 import { useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { showCapacityPlan } from "#src/editor/ui-store/open-question.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -17,7 +18,6 @@ import { BottlenecksSection } from "./bottlenecks-section.tsx";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
 import { LoadCurveSection } from "./load-curve-section.tsx";
 import { PeakBacklogSection } from "./peak-backlog-section.tsx";
-import { RequestPaths } from "./request-paths.tsx";
 import { UtilizationSection } from "./utilization-section.tsx";
 
 export function PerformanceTab() {
@@ -27,6 +27,7 @@ export function PerformanceTab() {
   const report = useReport();
   const hasProblems = useSession((state) => state.analysisProblems.length > 0);
   const selectedId = useUi(selectedJourneySlice);
+  const selectedRowId = useSelectedRow();
   // The tab opens on the worst journey, and stays on it if an edit makes another one worse.
   const [shownId, setShownId] = useState<string | null>(null);
   const journey = report === null ? null : selectedOrWorstJourney(report, selectedId ?? shownId, "latency");
@@ -46,16 +47,15 @@ export function PerformanceTab() {
     );
   }
   const view = { design, report, journey };
-  const { p50, p99 } = journey.latencyMs;
-  const method = journey.exactness.kind === "simulated" ? ", simulated" : "";
+  const row = findRow(report.journeys, selectedRowId) ?? journey;
+  const { p50, p99 } = row.latencyMs;
+  const method = row.exactness.kind === "simulated" ? ", simulated" : "";
   const summary =
-    p99 === null
-      ? ""
-      : `p50 ${formatLatency(p50, journey.targets)}, p99 ${formatLatency(p99, journey.targets)}${method}`;
+    p99 === null ? "" : `p50 ${formatLatency(p50, row.targets)}, p99 ${formatLatency(p99, row.targets)}${method}`;
   return (
     <TabBody>
       <BottlenecksSection design={design} report={report} />
-      <JourneyChoice {...view} />
+      <JourneyChoice {...view} journey={row} />
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />
       <UtilizationSection
@@ -64,10 +64,7 @@ export function PerformanceTab() {
         aside={<PaneLink onClick={() => showCapacityPlan(session)}>Plan capacity</PaneLink>}
       />
       <PaneSection id="percentiles" aside={summary} isCollapsible>
-        <LatencyPercentiles {...view} />
-      </PaneSection>
-      <PaneSection id="paths" aside={journeyName(design, journey.id)} isCollapsible>
-        <RequestPaths {...view} />
+        <LatencyPercentiles {...view} journey={row} />
       </PaneSection>
       <PaneSection id="traces" aside="Simulated requests" isCollapsible>
         {traces}

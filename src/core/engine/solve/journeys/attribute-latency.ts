@@ -109,7 +109,7 @@ function calleeWeight({ runs, counted, calleeFraction, isVisit }: CallTime): Wei
 }
 
 /** Returns a handler's node. For a handler that models a connection, returns the node at the other end. */
-function targetNodeOf(prepared: PreparedModel, index: number): number {
+export function targetNodeOf(prepared: PreparedModel, index: number): number {
   const routine = prepared.model.routines[index];
   if (routine === undefined) return -1;
   const site = routine.edge === null ? undefined : prepared.model.calls[firstSyncCallOf(routine.program) ?? -1];

@@ -7,6 +7,7 @@ import type { PreparedModel } from "../prepared-model.ts";
 import { steadyStateDistribution } from "../solution-results.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 import { attributeLatency, handlerTimes } from "./attribute-latency.ts";
+import { attributeTail } from "./attribute-tail.ts";
 import { JourneyAccuracy } from "./journey-accuracy.ts";
 import { JourneyPaths } from "./journey-paths.ts";
 import { computeLatencyBreakdown } from "./latency-breakdown.ts";
@@ -33,7 +34,8 @@ export function journeyResults(
         const traced = traceJourney(prepared.model, flows, index);
         if (!details || totals.distribution === null) return traced;
         const times = handlerTimes(prepared, flows);
-        return { ...traced, times, latencyByNode: attributeLatency(prepared, times, index) };
+        const tailMsByNode = () => attributeTail(prepared, flows, index);
+        return { ...traced, times, latencyByNode: attributeLatency(prepared, times, index), tailMsByNode };
       },
       get accuracy() {
         journeyAccuracy ??= new JourneyAccuracy(prepared, flows, stations);
