@@ -79,8 +79,8 @@ it("solves the answers after one that changes the verdict only if their results 
 
 it("drops a listed question on solving if the text of its assumed answer changes the results", () => {
   const { state, syntax } = recordAnswers(fiveComponents.text, (text) => text.replace("80%", "20%"));
-  expect(estimateQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["share", "hit-ratio", "mix"]);
-  expect(findQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["share", "mix"]);
+  expect(estimateQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["mix", "share", "hit-ratio"]);
+  expect(findQuestions(state, [], syntax).map(({ type }) => type)).toEqual(["mix", "share"]);
 });
 
 it.each([

@@ -189,7 +189,7 @@ test("describes itself and its tools, and returns the main metrics as structured
 });
 
 test("analyze_design lets auto-sized counts follow the load only with scale", async () => {
-  const design = "client 1k/s -> lb -> service -> database";
+  const design = "client reads 1k/s -> lb -> service -> database";
   const analyze = async (scale: boolean) =>
     (await client.callTool({ name: "analyze_design", arguments: { design, load: 5, scale } })).structuredContent;
   expect(await analyze(false)).toMatchObject({ passed: false, bottleneck: "service" });

@@ -222,7 +222,8 @@ function fileAt(path: string): Design {
 }
 
 describe("auto-sized counts", () => {
-  const sketch = (rate: number, api = "api") => sketchFrom(`users ${rate}/s -> ${api} -> postgres (20000 rps each)`);
+  const sketch = (rate: number, api = "api") =>
+    sketchFrom(`users reads ${rate}/s -> ${api} -> postgres (20000 rps each)`);
 
   test("an uncertain capacity widens the cost instead of max throughput", () => {
     const state = solve(sketch(12_000));
@@ -237,7 +238,7 @@ describe("auto-sized counts", () => {
   });
 
   test.each([
-    ["a data store", "users 1k/s -> api -> postgres", [0.37, 2.8]],
+    ["a data store", "users reads 1k/s -> api -> postgres", [0.37, 2.8]],
     ["a data store on an assumed machine", "users writes 80/s -> api -> postgres", [0.37, 2.8]],
     ["a data store behind blocking workers", "users writes 300/s -> api -> sqs -> worker -> postgres", [0.37, 2.8]],
     ["a consumer with one instance per partition", "users writes 500/s -> kafka (3 partitions) -> worker", [0.33, 3]],
@@ -249,7 +250,7 @@ describe("auto-sized counts", () => {
 
   test("a latency SLO limits each sample with the counts for that limit", () => {
     const design = sketchFrom(
-      "users 500/s p99 < 250ms -> api (500 rps each, 10 ms) -> postgres (8000 rps each, 20 ms)",
+      "users reads 500/s p99 < 250ms -> api (500 rps each, 10 ms) -> postgres (8000 rps each, 20 ms)",
     );
     const nodes = new Map(design.nodes);
     const store = [...nodes.values()].at(-1);

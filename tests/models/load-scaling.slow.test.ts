@@ -151,7 +151,7 @@ describe("max throughput", () => {
 });
 
 it("resizes on the command line only with --scale", () => {
-  const input = "client 1k/s -> lb -> service -> database";
+  const input = "client reads 1k/s -> lb -> service -> database";
   const run = (...flags: string[]) => runCli(["analyze", "-", "--load", "5", "--check", ...flags], { input });
   expect(run()).toMatchObject({ status: 1, stdout: expect.stringContaining("Add --scale") });
   expect(run("--scale", "--all")).toMatchObject({ status: 0, stdout: expect.stringContaining("Service × 4") });

@@ -89,7 +89,7 @@ function expectAgreement({ design, analysis, report, risks: open }: ReturnType<t
 }
 
 const singleInstances = "users 100/s -> nginx x1 -> api x1 -> redis, postgres\napi -> rabbitmq -> worker x1";
-const cacheShieldsDatabase = "users 40k/s -> api -> redis, postgres";
+const cacheShieldsDatabase = "users reads 40k/s -> api -> redis, postgres";
 
 describe("fixes in the JSON", () => {
   const stateOf = (solved: ReturnType<typeof analyze>) => ({ ...solved, catalog, whatIfEffects: [] });
@@ -224,7 +224,7 @@ it("lists an overload in its own section, and previews the utilization and throu
 });
 
 it("offers to spread the keys of a hot shard, also if its replicas are overloaded", () => {
-  const { design } = sketch("users 200k/s -> api -> postgres (8 shards)");
+  const { design } = sketch("users reads 200k/s -> api -> postgres (8 shards)");
   const settings = { hotShardShare: 0.4, replicasPerShard: 2, readFrom: "replicas" };
   const edit = { nodeSettings: { postgresql: settings } };
   const before = analyze(unwrap(applyFix(design, { fix: { title: "Skew", edit }, kinds: kindDirectory })));

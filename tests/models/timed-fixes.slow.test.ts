@@ -91,7 +91,7 @@ test("raises an autoscaling maximum and starts the instances early", () => {
 });
 
 test("adds replicas to a database only if its largest machine is too small", () => {
-  const design = designOf("users 5000/s -> api x2000 -> postgres", { postgresql: { cpusPerInstance: 8 } });
+  const design = designOf("users reads 5000/s -> api x2000 -> postgres", { postgresql: { cpusPerInstance: 8 } });
   expect(titlesOf(verified(design, spike(10)))).toEqual([expect.stringMatching(/^Move PostgreSQL to \d+ vCPUs/)]);
   expect(titlesOf(verified(design, spike(150)))).toEqual([
     "Move PostgreSQL to 96 vCPUs",

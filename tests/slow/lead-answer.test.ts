@@ -79,7 +79,7 @@ describe("the lead fixes", () => {
   });
 
   test("offer three alternatives for reads, cheapest first", () => {
-    const fixes = leadFixes(solveText("client 12k/s -> service -> database"));
+    const fixes = leadFixes(solveText("client reads 12k/s -> service -> database"));
     expect(fixes).toHaveLength(3);
     expect(fixes[0]?.title).toBe("Add a cache in front of Database");
     // A hit ratio of 80% leaves 2,400 of 5,600 req/s.

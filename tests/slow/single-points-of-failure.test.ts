@@ -70,7 +70,7 @@ function analyze(design: Design) {
 
 const sharedShards = {
   id: "shards that one request calls twice",
-  open: once(() => sketchFrom("users 100/s -> api -> postgres (4 shards); api -> tax service -> postgres")),
+  open: once(() => sketchFrom("users reads 100/s -> api -> postgres (4 shards); api -> tax service -> postgres")),
 };
 
 const unequalQuorums = {

@@ -209,7 +209,6 @@ export const knownMisses: Readonly<Record<string, number>> = {
   "size-rabbitmq": 2.59,
   // The causes of these are in docs/accuracy.md.
   "cost-academy": 0.68,
-  "cost-timercheck": 0.76,
   "latency-lambda-graalvm": 4.07,
   "latency-s3": 3.97,
   "size-elasticache": 0.08,
