@@ -36,7 +36,11 @@ test("refines only the load that the slider settles on, and remembers the result
   const { analysis, report } = reportOf(boundedQueueDesign());
   const { journeys, nodes, verdict, loadLimit } = refinedReport({ analysis, catalog, report });
   expect(refined).toMatchObject({ nodes, verdict, loadLimit });
-  expect(reports().at(-1)?.journeys).toMatchObject(journeys);
+  expect(reports().at(-1)?.journeys).toMatchObject(journeys.map((journey) => ({ ...journey, paths: [] })));
+  const tailMs = reports()
+    .at(-1)
+    ?.journeys[0]?.flow?.tail?.reduce((sum, { addedMs }) => sum + addedMs, 0);
+  expect(tailMs).toBeGreaterThan(journeys[0]?.latencyMs.p99 ?? Number.NaN);
 });
 
 test("requesting the curve during a refinement keeps the estimate, and gives the same result", async () => {
