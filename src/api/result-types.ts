@@ -188,6 +188,13 @@ export interface AnalysedJourney {
   readonly meetsTargets: boolean;
   /** The service that handles the journey, with its copies. Absent if the journey's client can reach only one. */
   readonly handledBy?: Readonly<{ nodes: readonly string[]; isGuess: boolean }>;
+  /** Present if a client's reads or writes branch to different services. They add up to the journey. */
+  readonly services?: readonly Readonly<{
+    node: string;
+    offeredPerSecond: number;
+    latencyMs: Percentiles<number | null>;
+    availability: number;
+  }>[];
   readonly targets: readonly Readonly<{ percentile: number; ms: number; actualMs: number | null; met: boolean }>[];
   /** The paths that the journey's requests take. */
   readonly paths: readonly Readonly<{

@@ -61,8 +61,8 @@ test("the empty canvas, inspectors, shards, questions, and player have no access
   await page.mouse.click(x, y);
   await checkInspector("a connection");
   await page.getByRole("button", { name: "Close inspector" }).click();
-  await openJourney(page, "Users: reads");
-  await page.getByRole("button", { name: "Settings of Users: reads" }).click();
+  await openJourney(page, "API");
+  await page.getByRole("button", { name: /^Settings of Users: / }).click();
   await checkInspector("a journey");
   await inspectorPane(page).getByRole("button", { name: "Design settings" }).click();
   await checkInspector("the design");

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { waitForBackgroundResults } from "../bench/support/background-results.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { answer, openJourney, openSection, openTab } from "./support/analysis-pane.ts";
+import { answer, openSection, openTab } from "./support/analysis-pane.ts";
 import { addComponent, boxOf, connections, coveredComponents, openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, dropFile, loadSlider, numberIn, openHome, runCommand, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -140,13 +140,14 @@ test("editing an overloaded design starts no worker and computes no hidden chart
   await page.addInitScript(markWork);
   await openHome(page);
   await dropFile(page, "fediverse-server.line.txt", readFileSync(file));
-  await openJourney(page, "Members: reads");
+  await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
   await waitForBackgroundResults(page);
   const workerCount = await count("worker");
   expect(workerCount).toBeGreaterThan(1);
   // No edit interrupts a job, because a slow machine would then replace the worker.
   for (const rate of [950, 850]) {
     await page.getByLabel("Rate of Members: reads", { exact: true }).fill(String(rate));
+    await page.keyboard.press("Enter");
     await expect(answer(page)).toContainText(`It gets ${rate + 40}`);
     await waitForBackgroundResults(page);
     await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { journeyRow } from "./support/analysis-pane.ts";
+import { journeyRow, openJourney, openTab } from "./support/analysis-pane.ts";
 import { boxOf } from "./support/canvas.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { button, goToPhase, quickAdd, region, startInterview } from "./support/interview.ts";
@@ -21,8 +21,10 @@ async function openCheckout(page: Page): Promise<void> {
     "food.plimsoll.json",
     readFileSync(new URL("../support/realistic/food-guessed.plimsoll.json", import.meta.url)),
   );
-  await journeyRow(page, "Checkout").press("Enter");
-  await page.getByRole("combobox", { name: "Checkout is handled by" }).selectOption({ label: "Order service" });
+  await expect(journeyRow(page, "Checkout")).toBeVisible({ timeout: 30_000 });
+  await quickAdd(page, "journey Checkout { Customer app -> Order service }");
+  await openTab(page, "Overview");
+  await openJourney(page, "Checkout");
   await expect(componentNode(page, "Stripe")).toHaveAccessibleName(/ 60 per second/);
 }
 

@@ -1,8 +1,8 @@
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 
 /**
- * Paths of the numeric fields, such as "nodes[].waitMs.p99". Excludes `exactness`, which is part of an explanation, and
- * `sequence`, which is a tree.
+ * Paths of the numeric fields, such as "nodes[].waitMs.p99". Excludes `exactness`, which is part of an explanation,
+ * `sequence`, which is a tree, and `services`, which repeats the fields of a journey.
  */
 type NumbersIn<Value, Path extends string> = Value extends number
   ? Path
@@ -10,7 +10,7 @@ type NumbersIn<Value, Path extends string> = Value extends number
     ? NumbersIn<Item, `${Path}[]`>
     : Value extends object
       ? {
-          [Key in keyof Value & string]-?: Key extends "exactness" | "sequence"
+          [Key in keyof Value & string]-?: Key extends "exactness" | "sequence" | "services"
             ? never
             : NumbersIn<Value[Key], Path extends "" ? Key : `${Path}.${Key}`>;
         }[keyof Value & string]

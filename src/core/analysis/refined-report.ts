@@ -1,4 +1,3 @@
-import { reportAt } from "#src/core/compile/analyze.ts";
 import {
   applyRefinement,
   computeRefinement,
@@ -6,7 +5,7 @@ import {
 } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { type ModelGap, markEstimates } from "#src/core/compile/refinement/model-gap.ts";
-import { rowAnalysisOf, withServices } from "#src/core/paths/service-reports.ts";
+import { solveRows, withServices } from "#src/core/paths/service-reports.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -24,17 +23,9 @@ export function refinedReport(solved: Solved, { gaps, refinement } = refineMetri
   const { analysis, catalog, report } = solved;
   const refined = refinement && withCheckedRisks(analysis, catalog, applyRefinement(analysis, report, refinement));
   const shown = markEstimates(analysis, refined ?? report, gaps);
-  const rows = rowsReport(solved, gaps.length > 0);
-  return withSolverFields(rows === null ? shown : withServices(shown, rows));
-}
-
-/** Returns the metrics of the journey table's rows, or null if each journey is one row. */
-function rowsReport({ analysis: whole, catalog, report: totals }: Solved, hasGaps: boolean): AnalysisReport | null {
-  const analysis = rowAnalysisOf(whole, catalog);
-  if (analysis === null) return null;
-  const withFlows = totals.journeys.some(({ flow }) => flow !== undefined);
-  const report = reportAt(analysis, totals.load, { mayBePending: true, pathsOf: [], isTrial: true, withFlows });
-  return hasGaps ? refineMetrics({ analysis, catalog, report }).metrics() : report;
+  const rows = solveRows(solved);
+  if (rows === null) return withSolverFields(shown);
+  return withSolverFields(withServices(shown, gaps.length > 0 ? refineMetrics(rows).metrics() : rows.report));
 }
 
 export interface RefinedMetrics {

@@ -1,8 +1,7 @@
 import type { Design, DesignEdge, Endpoint, Entity, Journey, Table } from "./document.ts";
-import { parseZoneId } from "./ids.ts";
+import { parseRowId, parseZoneId } from "./ids.ts";
 import { limits } from "./limits.ts";
 import { isDerivedId, ownerId } from "./replica-set-id.ts";
-import { parseRowId } from "./row-id.ts";
 
 export function recordName({ id, name }: { readonly id: string; readonly name?: string | undefined }): string {
   return name ?? id;
@@ -43,8 +42,8 @@ export function serviceRowName(
   serviceId: string,
   withClient = [...design.journeys.values()].some((other) => other.source !== source && isClientTraffic(design, other)),
 ): string {
-  const name = `${nodeName(design, serviceId)}: ${operation}s`;
-  return withClient ? `${name} from ${nodeName(design, source)}` : name;
+  const client = withClient ? ` from ${nodeName(design, source)}` : "";
+  return `${nodeName(design, serviceId)}${client}: ${operation}s`;
 }
 
 /** Whether a journey is all of a client's reads or writes, because the user hasn't given it a name of its own. */

@@ -2,10 +2,10 @@ import { catalog } from "#library/catalog.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo, kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import {
   type Operation,

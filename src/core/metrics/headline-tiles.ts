@@ -46,7 +46,7 @@ import {
   sortWorstFirst,
 } from "./text/format-verdict.ts";
 import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
-import { isFailing, lacksLatency, selectedOrWorstJourney } from "./worst-journey.ts";
+import { isFailing, lacksLatency, selectedOrWorstRow } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -67,8 +67,8 @@ export function emptyTiles(reason: string): MetricTiles {
 
 /** Returns the four key metrics. Latency and availability are those of the selected journey, or else the worst one. */
 export function headlineTiles(design: Design, report: HeadlineReport, selectedJourneyId: string | null): MetricTiles {
-  const slowest = selectedOrWorstJourney(report, selectedJourneyId, "latency");
-  const leastAvailable = selectedOrWorstJourney(report, selectedJourneyId, "availability");
+  const slowest = selectedOrWorstRow(report, selectedJourneyId, "latency");
+  const leastAvailable = selectedOrWorstRow(report, selectedJourneyId, "availability");
   const cost = costTile(design, report);
   if (slowest === null || leastAvailable === null || peakRateOf(report) === 0) {
     return { ...emptyTiles("No traffic yet"), cost };
@@ -206,7 +206,7 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
-  const worst = selectedOrWorstJourney(report, null, "availability");
+  const worst = selectedOrWorstRow(report, null, "availability");
   const total = designOutcome(report.journeys);
   if (worst === null || total === null || !isFailing(report.verdict, worst)) return null;
   const value = formatShare(sharesOf(total).failed);
@@ -234,7 +234,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
   const name = journeyName(design, id);
   // Without its name, one journey's failures would read as those of the whole design.
   const named = (detail: string, afterName = detail.toLowerCase()): Pick<MetricTile, "subject" | "detail"> =>
-    design.journeys.size > 1 ? { subject: name, detail: `, ${afterName}` } : { detail };
+    design.journeys.size > 1 || !design.journeys.has(id) ? { subject: name, detail: `, ${afterName}` } : { detail };
   if (slo !== undefined) {
     const { target } = formatSloValues(slo);
     return {

@@ -1,6 +1,8 @@
 import { hasSteadyState, maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
+import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
 import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -61,6 +63,23 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   return worst ?? journeys[0] ?? null;
 }
 
+/**
+ * Like `selectedOrWorstJourney`, but picks among the rows of the journey table. A journey's total stands for its rows
+ * only if it's selected or has an SLO.
+ */
+export function selectedOrWorstRow<Journey extends JourneyHeadline & { readonly services?: readonly Journey[] }>(
+  report: JourneyResults<Journey>,
+  selectedId: string | null,
+  metric: Metric,
+): Journey | null {
+  const selected = findRow<Journey>(report.journeys, selectedId);
+  if (selected !== undefined) return selected;
+  const hasSlo = ({ id }: Journey): boolean =>
+    report.verdict.slos.some((slo) => slo.type === metric && slo.journey === id);
+  const journeys = report.journeys.flatMap((journey) => (hasSlo(journey) ? [journey] : rowsOf<Journey>([journey])));
+  return selectedOrWorstJourney({ verdict: report.verdict, journeys }, null, metric);
+}
+
 /** Whether a journey has no latency, or an overload fails so many requests that the latency of the rest misleads. */
 export function lacksLatency({ overloads }: Verdict, journey: JourneyHeadline): boolean {
   const failed = journey.outcome === null ? 0 : sharesOf(journey.outcome).failed;
@@ -70,8 +89,11 @@ export function lacksLatency({ overloads }: Verdict, journey: JourneyHeadline): 
 /** Whether a journey's failed or slow requests are a reason that the design doesn't pass. */
 export function isFailing(verdict: Verdict, journey: JourneyHeadline): boolean {
   const { failing, overloads = [], slos } = verdict;
-  const { id, outcome } = journey;
+  const { outcome } = journey;
   if (outcome === null) return false;
+  const id = journeyIdOf(journey.id);
+  // A row can be healthy while its journey fails at another service.
+  if (id !== journey.id && 1 - sharesOf(outcome).ok <= maxErrorRate) return false;
   return (
     lacksLatency(verdict, journey) ||
     id === failing?.journey ||

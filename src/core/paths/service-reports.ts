@@ -1,8 +1,9 @@
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { scaleJourney } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
-import { parseRowId } from "#src/core/design/row-id.ts";
+import { parseRowId } from "#src/core/design/ids.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -22,6 +23,22 @@ export const rowAnalysisOf = memoize((analysis: PreparedAnalysis, catalog: Catal
   const usual = journeys === split.journeys ? split : { ...split, journeys };
   return valueOrNull(prepareAnalysis(usual, catalog, { ...state, design: split }));
 });
+
+interface Solved {
+  readonly analysis: PreparedAnalysis;
+  readonly catalog: Catalog;
+  readonly report: AnalysisReport;
+}
+
+/** Solves the rows at the load of a report. Null if no journey branches. */
+export function solveRows({ analysis: whole, catalog, report: totals }: Solved): Solved | null {
+  const analysis = rowAnalysisOf(whole, catalog);
+  if (analysis === null) return null;
+  const withFlows = totals.journeys.some(({ flow }) => flow !== undefined);
+  const isBrief = totals.journeys.every(({ latencyMs }) => latencyMs.p999 === null);
+  const options = { mayBePending: true, pathsOf: [], isTrial: true, withFlows, isBrief };
+  return { analysis, catalog, report: reportAt(analysis, totals.load, options) };
+}
 
 /** Lists each row under its journey. `rows` is the report of `rowAnalysisOf` at the same load. */
 export function withServices<Report extends Pick<HeadlineReport, "journeys">>(report: Report, rows: Report): Report {

@@ -2,9 +2,9 @@ import { journeyRatePerSecond, withExplicitRates } from "#src/core/compile/journ
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { settingsByJourney } from "#src/core/design/edge-settings.ts";
+import { journeyIdOf, rowId } from "#src/core/design/ids.ts";
 import { isPlainRecord, ownField } from "#src/core/design/json-value.ts";
 import { isClientTraffic, journeyName } from "#src/core/design/names.ts";
-import { journeyIdOf, rowId } from "#src/core/design/row-id.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { type ServiceShares, scalesForShares, serviceSharesOf } from "./service-shares.ts";

@@ -1,9 +1,9 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { rowId } from "#src/core/design/ids.ts";
 import { journeyName, serviceRowName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { rowId } from "#src/core/design/row-id.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { type Handler, handledByOf, handlersOf } from "./handled-by.ts";
@@ -67,8 +67,9 @@ function clientTraffic(design: Design, source: string): ClientTraffic {
 function serviceLine(design: Design, source: string, service: Handler): TrafficLine | null {
   const read = serviceCell(design, source, service, "read");
   const write = serviceCell(design, source, service, "write");
-  // An auth check is behind the client's routers too, but it handles no request of its own.
-  if (read.id === null && write.id === null && read.isGuess && write.isGuess) return null;
+  const hasSetRate = journeysFrom(design, source).some((journey) => setRateOf(journey, service) !== null);
+  // Auth checks and the services of other clients are behind the same routers.
+  if (read.id === null && write.id === null && !hasSetRate) return null;
   return { key: rowId(source, service.id), label: service.label, source, service, cells: { read, write } };
 }
 
@@ -94,7 +95,10 @@ function serviceCell(design: Design, source: string, service: Handler, operation
   const own = journeysFrom(design, source).find(
     ({ name = "", operation: its = "read" }) => its === operation && names.includes(name),
   );
-  return own === undefined ? { id: null, ratePerSecond: 0, isGuess: !isSet, journey: null } : journeyCell(design, own);
+  if (own !== undefined) return journeyCell(design, own);
+  const isMixGuessed = journeysFrom(design, source).some(isRateGuessed);
+  const isRouteGuessed = general !== undefined && handledByOf(design, general.id)?.isGuess === true;
+  return { id: null, ratePerSecond: 0, isGuess: !isSet && (isMixGuessed || isRouteGuessed), journey: null };
 }
 
 function journeyLine(design: Design, journey: Journey): TrafficLine {

@@ -20,7 +20,8 @@ export interface JourneyViewProps extends ReportViewProps {
 /** Selects the journey that the tabs describe, if the design has several. */
 export function JourneyChoice({ design, report, journey }: JourneyViewProps) {
   const session = useSessionCommands();
-  if (report.journeys.length < 2) return null;
+  const choices = report.journeys.flatMap((each) => [each, ...(each.services ?? [])]);
+  if (choices.length < 2) return null;
   return (
     <div className={styles["journey"]}>
       <span aria-hidden="true">Journey</span>
@@ -28,7 +29,7 @@ export function JourneyChoice({ design, report, journey }: JourneyViewProps) {
         label="Journey"
         hideLabel
         value={journey.id}
-        options={optionsById(report.journeys, ({ id }) => journeyName(design, id))}
+        options={optionsById(choices, ({ id }) => journeyName(design, id))}
         onChange={(id) => selectJourney(session, id)}
       />
     </div>

@@ -1,12 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { journeyIdAfter, rowToJourney } from "#src/core/editing/rates/row-to-journey.ts";
 import { setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
 import { operations, trafficTableOf } from "#src/core/paths/traffic-table.ts";
-import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import type { AnalysisReport, JourneyReport, ServiceReport } from "#src/core/results/analysis-report.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
+import { findById, sumBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "../../support/sample-size.ts";
 import { solve } from "../../support/solved-state.ts";
@@ -18,43 +21,50 @@ const cases = [
 ];
 
 // Without gaps, no simulation adds its sampling error.
-const reportOf = (design, load = 1) => {
+const reportOf = (design: Design, load = 1): AnalysisReport => {
   const solved = solve(design, load);
   return refinedReport(solved, { gaps: [], refinement: null, metrics: () => solved.report });
 };
 
-function edit(design, command, args) {
+function edit<Args>(design: Design, command: Command<Args>, args: Args) {
   const outcome = command(design, args);
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return finishEdit(design, outcome.value);
 }
 
-function cellsOf(design) {
+function cellsOf(design: Design) {
   return trafficTableOf(design).flatMap(({ source, lines }) =>
     lines.flatMap(({ service, cells }) =>
       service === null
         ? []
-        : operations.map((operation) => ({ source, serviceId: service.id, operation, ...cells[operation] })),
+        : operations.map((operation) => ({
+            source,
+            serviceId: service.id,
+            operation,
+            ...required(cells[operation], "cell"),
+          })),
     ),
   );
 }
 
-const keyOf = ({ source, serviceId, operation }) => `${source} ${serviceId} ${operation}`;
-const rounded = (value) => Number(value.toPrecision(7));
-const ratesOf = (design) =>
+const keyOf = ({ source, serviceId, operation }: ReturnType<typeof cellsOf>[number]) =>
+  `${source} ${serviceId} ${operation}`;
+const rounded = (value: number) => Number(value.toPrecision(7));
+const ratesOf = (design: Design) =>
   Object.fromEntries(cellsOf(design).map((cell) => [keyOf(cell), rounded(cell.ratePerSecond)]));
-const demandOf = ({ nodes }) =>
+const demandOf = ({ nodes }: AnalysisReport) =>
   Object.fromEntries(nodes.map(({ id, demandPerSecond }) => [id, rounded(demandPerSecond)]));
-const totalsOf = (design) => trafficTableOf(design).map(({ totalPerSecond }) => rounded(totalPerSecond));
-const near = (value, tolerance) =>
-  expect.toSatisfy((actual) => Math.abs(actual - value) <= tolerance * Math.abs(value) + 1e-9, `near ${value}`);
+const totalsOf = (design: Design) => trafficTableOf(design).map(({ totalPerSecond }) => rounded(totalPerSecond));
+const near = (value: number, tolerance: number) =>
+  expect.toSatisfy((actual: number) => Math.abs(actual - value) <= tolerance * Math.abs(value) + 1e-9, `near ${value}`);
 
 describe.each(cases)("$id", ({ open }) => {
   test.each([0.25, 3])("rows add up to their journey at %s× load", (load) => {
     const report = reportOf(open(), load);
     for (const { id, services, offeredPerSecond, outcome, latencyMs, availability } of report.journeys) {
-      if (services === undefined || offeredPerSecond === 0) continue;
-      const meanOf = (valueOf) => sumBy(services, (row) => row.offeredPerSecond * valueOf(row)) / offeredPerSecond;
+      if (services === undefined || outcome === null || offeredPerSecond === 0) continue;
+      const meanOf = (read: (row: ServiceReport) => number) =>
+        sumBy(services, (row) => row.offeredPerSecond * read(row)) / offeredPerSecond;
       expect(
         sumBy(services, (row) => row.offeredPerSecond),
         id,
@@ -65,13 +75,13 @@ describe.each(cases)("$id", ({ open }) => {
         id,
       ).toEqual(near(1 - availability, 0.01));
       // The solver approximates timeouts and blocked threads from each journey's latency distribution.
-      const failed = sumBy(services, (row) => row.outcome.failedPerSecond);
+      const failed = sumBy(services, (row) => Number(row.outcome?.failedPerSecond));
       expect(Math.abs(failed - outcome.failedPerSecond) / offeredPerSecond, id).toBeLessThan(0.01);
       if (outcome.okPerSecond > 0.999 * offeredPerSecond)
         expect(
-          meanOf((row) => row.latencyMs.mean),
+          meanOf((row) => Number(row.latencyMs.mean)),
           id,
-        ).toEqual(near(latencyMs.mean, 0.01));
+        ).toEqual(near(Number(latencyMs.mean), 0.01));
     }
   });
 
@@ -79,17 +89,17 @@ describe.each(cases)("$id", ({ open }) => {
     const design = open();
     const before = reportOf(design, 0.25);
     for (const row of sampleOf(
-      rowsOf(before.journeys).filter(({ id }) => !design.journeys.has(id)),
+      before.journeys.flatMap(({ services = [] }) => services),
       4,
     )) {
       const changed = edit(design, rowToJourney, { id: row.id });
       const after = reportOf(changed, 0.25);
-      const journey = findRow(after.journeys, journeyIdAfter(design, row.id));
-      expect(changed.journeys.get(journey.id).route, row.id).toBeDefined();
+      const journey = required(findById(after.journeys, journeyIdAfter(design, row.id)), "journey");
+      expect(changed.journeys.get(journey.id)?.route, row.id).toBeDefined();
       expect(journeyName(changed, journey.id)).toContain(nodeName(design, row.node));
       expect(ratesOf(changed), row.id).toEqual(ratesOf(design));
       expect(demandOf(after), row.id).toEqual(demandOf(before));
-      expect(journey.latencyMs.p99, row.id).toEqual(near(row.latencyMs.p99, 1e-3));
+      expect(journey.latencyMs.p99, row.id).toEqual(near(Number(row.latencyMs.p99), 1e-3));
       expect(1 - journey.availability, row.id).toEqual(near(1 - row.availability, 1e-6));
     }
   });
@@ -113,7 +123,9 @@ describe.each(cases)("$id", ({ open }) => {
       const changed = edit(design, setCellRate, { ...cell, ratePerSecond });
       const typed = cellsOf(changed).find((other) => keyOf(other) === keyOf(cell));
       expect(typed, keyOf(cell)).toMatchObject({ ratePerSecond: near(ratePerSecond, 1e-9), isGuess: false });
-      expect(findRow(reportOf(changed).journeys, typed.id).offeredPerSecond).toBeGreaterThan(0);
+      expect(findRow<JourneyReport>(reportOf(changed).journeys, typed?.id ?? null)?.offeredPerSecond).toBeGreaterThan(
+        0,
+      );
       for (const other of siblings.filter(({ isGuess }) => !isGuess))
         expect(ratesOf(changed)[keyOf(other)], keyOf(other)).toBe(rounded(other.ratePerSecond));
       const isMixGuessed = [...design.journeys.values()].some(

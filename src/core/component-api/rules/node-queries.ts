@@ -142,6 +142,9 @@ export function findTightestSlo(slos: readonly LatencySlo[], latencyAfter: (slo:
 export const isSelfHosted = ({ metrics }: NodeFacts): boolean => metrics.availabilityFrom === "failures-and-repairs";
 
 /** Returns the design's total request rate, or the rate of these fractions of each journey's requests. */
-export function requestRateOf({ journeys }: DesignFacts, fractions?: ReadonlyMap<string, number>): number {
+export function requestRateOf(
+  { journeys }: Pick<DesignFacts, "journeys">,
+  fractions?: ReadonlyMap<string, number>,
+): number {
   return sumBy(journeys, ({ id, offeredPerSecond }) => offeredPerSecond * (fractions ? (fractions.get(id) ?? 0) : 1));
 }

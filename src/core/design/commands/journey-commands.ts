@@ -83,13 +83,13 @@ const operationOf = ({ operation = "read" }: Journey): Operation => operation;
  * Adds a named journey without a rate. It writes if its source already has reads, which is the usual next step. On
  * connections that list their journeys, it follows the most similar journey, so that it starts with a complete path.
  */
-export const addSimilarJourney: Command<{ readonly id: string; readonly source: string }> = (
+export const addSimilarJourney: Command<{ readonly id: string; readonly source: string; readonly name?: string }> = (
   design,
-  { id, source },
+  { id, source, name: chosenName },
 ) => {
   const siblings = journeysFrom(design, source);
   const operation = siblings.some((journey) => operationOf(journey) === "read") ? "write" : "read";
-  const name = defaultJourneyName(design, source, operation);
+  const name = chosenName ?? defaultJourneyName(design, source, operation);
   const similar = siblings.find((journey) => operationOf(journey) === operation) ?? siblings[0];
   const route = similar === undefined ? [] : requiredEntries(design, similar);
   const added = addJourney(design, {

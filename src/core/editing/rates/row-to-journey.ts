@@ -3,11 +3,10 @@ import { mapRecords, put, rejectUnknownId } from "#src/core/design/commands/comm
 import { addJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { settingsByJourney } from "#src/core/design/edge-settings.ts";
-import { nextId } from "#src/core/design/ids.ts";
+import { nextId, parseRowId } from "#src/core/design/ids.ts";
 import { isPlainRecord, ownField } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyName, namesIn, unusedName } from "#src/core/design/names.ts";
-import { parseRowId } from "#src/core/design/row-id.ts";
 import type { Handler } from "#src/core/paths/handled-by.ts";
 import { routeThrough } from "#src/core/paths/route-through.ts";
 import { rowSharesOf } from "#src/core/paths/split-by-service.ts";

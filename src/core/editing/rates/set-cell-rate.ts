@@ -38,12 +38,13 @@ export const setCellRate: Command<CellRate> = (design, { source, serviceId, oper
   const isPart = general !== undefined && !isOwnJourney && !isOnlyService && baseSharesOf(design, general).has(service);
   if (isPart) return setPart(design, general, service, cell, rate);
   if (rate === null) return succeed(design);
+  // A write journey without traffic would still change which calls are guessed to be for writes only.
+  if (rate === 0 && general === undefined && !isOwnJourney) return succeed(withConfirmedMix(design, source));
   const left = takeFromGuesses(design, source, rate - cell.ratePerSecond, isOwnJourney ? undefined : general);
   if (isOnlyService && !isOwnJourney)
     return setRate(withConfirmedMix(left, source), { source, operation, ratePerSecond: rate });
   if (cell.journey !== null) return updateJourney(left, { journey: { ...cell.journey, ratePerSecond: rate } });
-  if (rate === 0)
-    return general ? updateJourney(design, { journey: withServiceRate(general, service, 0) }) : succeed(design);
+  if (rate === 0 && general) return updateJourney(design, { journey: withServiceRate(general, service, 0) });
   // A guess keeps these requests from the service, and only a route overrides that.
   const name = serviceRowName(design, { source, operation }, service.id);
   const journey = { id: nextId(design, name.replace(":", "")), source, operation, ratePerSecond: rate };

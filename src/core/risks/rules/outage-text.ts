@@ -10,8 +10,11 @@ import { findById } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
+import { outageByRow } from "../evaluation/outage-by-row.ts";
 import type { StructureContext } from "../evaluation/structural-rule.ts";
 import { isMarginalRate } from "../evaluation/user-impact.ts";
+
+type Journeys = Pick<DesignFacts, "journeys">;
 
 const minTitleFraction = 0.1;
 
@@ -19,7 +22,7 @@ export const formatSubject = (name: string, { unit }: OutageImpact): string =>
   `${name}${unit === "component" ? "" : ` ${unit}`} outage`;
 
 /** Returns the affected journeys with their outcomes during the outage, worst first. */
-function journeysDuring(design: DesignFacts, { journeys }: OutageImpact): readonly JourneyFacts[] {
+function journeysDuring(design: Journeys, { journeys }: OutageImpact): readonly JourneyFacts[] {
   return journeys.map(({ id, errorRate, outcome }) => {
     const journey = required(itemById(design.journeys, id), "journey");
     // A journey without traffic needs a nominal rate to have shares.
@@ -33,7 +36,7 @@ function formatFailures({ name, outcome }: JourneyFacts): string {
 }
 
 /** Every outage that fails requests has this title, whichever rule explains it. */
-export function formatFailureTitle(design: DesignFacts, name: string, outage: OutageImpact): string {
+export function formatFailureTitle(design: Journeys, name: string, outage: OutageImpact): string {
   const subject = formatSubject(name, outage);
   const failing = journeysDuring(design, outage);
   const used = design.journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0);
@@ -59,12 +62,14 @@ export function formatFailureTitle(design: DesignFacts, name: string, outage: Ou
 
 /** Describes the outage of a component, zone, or region that journeys can't do without. */
 export function describeSinglePoint(
-  { design, nameOf }: StructureContext,
+  context: StructureContext,
   id: string,
   availability: number,
-  outage: OutageImpact,
+  ofJourneys: OutageImpact,
 ): Pick<Finding, "title" | "impact" | "detection"> {
-  const node = itemById(design.nodes, id);
+  const { nameOf } = context;
+  const node = itemById(context.design.nodes, id);
+  const { design, outage } = outageByRow(context, id, ofJourneys);
   const affected = formatNameList(journeysDuring(design, outage).map(formatFailures));
   const down = formatDowntime(downtimeMinutes(availability));
   const uptime = formatAvailability(availability);

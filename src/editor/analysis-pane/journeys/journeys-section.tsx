@@ -1,44 +1,70 @@
-import { useState } from "react";
+import { type ReactElement, useEffect, useRef, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { formatNumber } from "#src/core/util/format.ts";
+import { namesIn, unusedName } from "#src/core/design/names.ts";
+import { type ClientTraffic, type TrafficLine, trafficTableOf } from "#src/core/paths/traffic-table.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
+import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
 import { addJourneyFrom, findClient, findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { JourneyRow } from "./journey-row.tsx";
 import styles from "./journeys.module.css";
+import { p99Of } from "./p99-cell.tsx";
+import { RowDetails } from "./row-details.tsx";
+import { TrafficTable } from "./traffic-table.tsx";
 
-const maxRows = 6;
+const maxLines = 6;
 
-/** Lists the journeys with their rate and p99. It doesn't need a report, so it works with hidden metrics. */
-export function JourneysSection() {
+const rateOf = ({ cells }: TrafficLine): number => sumBy(Object.values(cells), (cell) => cell.ratePerSecond);
+const idsIn = ({ cells }: TrafficLine): readonly string[] => Object.values(cells).flatMap(({ id }) => id ?? []);
+
+/** Shows and edits the design's traffic. It doesn't need a report, so it works with hidden metrics. */
+export function JourneysSection(): ReactElement {
   const session = useSessionCommands();
-  const table = useSession(({ design }) => design.journeys);
-  const isIdle = useSession(({ design }) => !hasTraffic(design));
+  const design = useDesign();
   const isReadOnly = useIsReadOnly();
-  const selectedId = useUi(selectedJourneySlice);
+  const selectedId = useSelectedRow();
+  const tables = useRef<HTMLDivElement>(null);
   const [addedId, setAddedId] = useState<string | null>(null);
   const [isExpanded, setIsExpanded] = useState(false);
+  // A line that the user edits stays, even if it's no longer among the busiest.
+  const [pinnedKeys, setPinnedKeys] = useState<readonly string[]>([]);
   if (addedId !== null && addedId !== selectedId) setAddedId(null);
-  const journeys = [...table.values()];
-  if (journeys.length === 0) {
+  useEffect(() => {
+    if (addedId !== null) tables.current?.querySelector<HTMLElement>("[data-selected] input")?.focus();
+  }, [addedId]);
+  const clients = trafficTableOf(design);
+  const lines = clients.flatMap((client) => client.lines);
+  const failingKeys = useSession(
+    useShallow(({ headline }) =>
+      lines.flatMap((line) => (idsIn(line).some((id) => p99Of(headline, id).problem !== null) ? line.key : [])),
+    ),
+  );
+  if (design.journeys.size === 0) {
     return (
       <PaneSection id="journeys">
         <FirstRate />
       </PaneSection>
     );
   }
-  const shown = isExpanded ? journeys : journeys.filter(({ id }, index) => index < maxRows || id === selectedId);
-  const add = (): void => {
-    const design = session.getDesign();
-    const source = (table.get(selectedId ?? "") ?? journeys[0])?.source ?? findLikelySource(design, catalog);
-    if (source !== null) setAddedId(addJourneyFrom(session, source));
-  };
+  const selected = lines.find((line) => selectedId !== null && idsIn(line).includes(selectedId));
+  const busiest = lines.toSorted(descending(rateOf)).slice(0, maxLines);
+  const keptKeys = [...failingKeys, ...pinnedKeys];
+  const shown = lines.filter(
+    (line) => isExpanded || line === selected || busiest.includes(line) || keptKeys.includes(line.key),
+  );
+
+  function add(): void {
+    const source = (selected ?? lines[0])?.source ?? findLikelySource(design, catalog);
+    const name = unusedName("New journey", namesIn(design.journeys));
+    if (source !== null) setAddedId(addJourneyFrom(session, source, name));
+  }
+
   return (
     <PaneSection
       id="journeys"
@@ -49,28 +75,29 @@ export function JourneysSection() {
           </PaneLink>
         )
       }
-      aside={
-        <span className={styles["columnTitle"]} aria-hidden="true">
-          p99
-        </span>
-      }
     >
-      <ul className={styles["journeys"]}>
-        {shown.map((journey) => (
-          <JourneyRow
-            key={journey.id}
-            journey={journey}
-            isSelected={journey.id === selectedId}
-            isNew={journey.id === addedId}
-          />
-        ))}
-      </ul>
-      {isIdle ? <PaneNote>Select a journey, and enter its rate.</PaneNote> : null}
-      {shown.length < journeys.length ? (
-        <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(journeys.length)} journeys</PaneLink>
+      <div ref={tables} className={styles["tables"]} onInput={() => setPinnedKeys(shown.map(({ key }) => key))}>
+        {clients.map(({ source, lines: own }) => {
+          const visible = own.filter((line) => shown.includes(line));
+          if (visible.length === 0) return null;
+          return <TrafficTable key={source} source={source} lines={visible} selectedKey={selected?.key ?? null} />;
+        })}
+      </div>
+      {shown.length < lines.length ? (
+        <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(lines.length)} rows</PaneLink>
       ) : null}
+      {hasTraffic(design) ? <GuessNote clients={clients} /> : <PaneNote>Enter a rate to see metrics.</PaneNote>}
+      {selectedId !== null && <RowDetails id={selectedId} line={selected} isNew={selectedId === addedId} />}
     </PaneSection>
   );
+}
+
+function GuessNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
+  const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
+  const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
+  if (guessed === undefined) return null;
+  const total = others.length === 0 ? formatRateOf(guessed.totalPerSecond) : "their client's total";
+  return <PaneNote>Dashed rates are guesses. They share what is left of {total}.</PaneNote>;
 }
 
 /** The Journeys section of a design without journeys. It asks for a request rate, or first for a client. */

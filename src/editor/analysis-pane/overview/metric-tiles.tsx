@@ -1,5 +1,5 @@
 import { useMemo, useState } from "react";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";

@@ -4,14 +4,13 @@ import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
-import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { selectedOrWorstRow } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import type { Blocks } from "#src/io/report/document.ts";
@@ -23,9 +22,9 @@ import { PaneNote } from "../pane-text.tsx";
 
 /** Shows the availability tile's value, and its journey's downtime by cause. */
 export function AvailabilitySection() {
-  const selectedId = useUi(selectedJourneySlice);
+  const selectedId = useSelectedRow();
   const design = useDesign();
-  const journey = useSession(({ report }) => report && selectedOrWorstJourney(report, selectedId, "availability"));
+  const journey = useSession(({ report }) => report && selectedOrWorstRow(report, selectedId, "availability"));
   const availability = useSession(({ report }) =>
     report === null || journey === null || report.isUnsolved === true
       ? "Not computed"

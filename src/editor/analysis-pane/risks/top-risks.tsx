@@ -1,11 +1,14 @@
 import type { ReactElement } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { otherRisks } from "#src/core/risks/other-risks.ts";
 import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { showRisk } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDesign, useHeadline, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useHeadline, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { NoRisksNote } from "./no-risks-note.tsx";
 
@@ -13,14 +16,17 @@ const maxRows = 2;
 /** Two lines per row, in pixels, so that the journeys stay in place when the risks arrive. */
 const minHeight = 40 * maxRows;
 
-export function TopRisks(): ReactElement {
+/** With `rowId`, lists only the risks of the components that this row of the journey table uses. */
+export function TopRisks({ rowId = null }: { readonly rowId?: string | null }): ReactElement {
   const session = useSessionCommands();
   const design = useDesign();
   const headline = useHeadline();
   const findings = useUi(findingsSlice);
-  const risks = headline === null ? [] : otherRisks(design, headline, findings).slice(0, maxRows);
+  const used = useSession(({ report }) => findRow<JourneyReport>(report?.journeys, rowId)?.flow?.nodes);
+  const all = headline === null ? [] : otherRisks(design, headline, findings);
+  const risks = all.filter(({ nodes: [id] }) => !used || id === undefined || used.includes(id)).slice(0, maxRows);
   return (
-    <PaneSection id="top-risks">
+    <PaneSection id="top-risks" aside={rowId === null ? undefined : journeyName(design, rowId)}>
       <div style={{ minHeight }}>
         {risks.length === 0 ? <NoRisksNote>None at this load.</NoRisksNote> : null}
         {risks.map((risk) => (

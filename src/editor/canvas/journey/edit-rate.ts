@@ -1,10 +1,10 @@
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { parseConnectionRate, setConnectionRate } from "#src/core/editing/journeys/set-connection-rate.ts";
 import { setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
-import { parseConnectionRate, setConnectionRate } from "#src/core/editing/rates/set-connection-rate.ts";
 import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

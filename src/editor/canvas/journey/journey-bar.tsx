@@ -1,7 +1,7 @@
 import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { numberedJourneyOf, numberedSteps } from "#src/core/appearance/numbered-steps.ts";
 import type { Command } from "#src/core/design/document.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { numberJourney, numberStepsFrom } from "#src/core/editing/journeys/number-steps.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";

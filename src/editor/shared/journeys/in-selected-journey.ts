@@ -1,5 +1,5 @@
 import type { Command } from "#src/core/design/document.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { joiningJourney, joiningRow } from "#src/core/editing/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedRowOf } from "./selected-row.ts";

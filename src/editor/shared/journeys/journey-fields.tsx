@@ -1,29 +1,49 @@
 import { useState } from "react";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Journey } from "#src/core/design/document.ts";
+import type { Command, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyName, recordName } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
+import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
 import { formatNumber, ratePeriodOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { selectJourney } from "./journey-actions.ts";
 
 interface JourneyFieldProps {
   readonly journey: Journey;
 }
 
-function useJourneyUpdate({ id, name = id }: Journey): (field: string, journey: Journey) => string | null {
-  const { run } = useSessionCommands();
-  return (field, journey) => run(`Change ${field} of ${name}`, updateJourney, { journey });
+type Change = (journey: Journey) => Journey;
+
+const changeJourney: Command<{ readonly journeyId: string; readonly change: Change }> = (design, args) => {
+  const journey = design.journeys.get(args.journeyId);
+  if (journey === undefined) return rejectUnknownId("journeys", args.journeyId);
+  return updateJourney(design, { journey: args.change(journey) });
+};
+
+/** Returns a function that edits a journey and returns any error. A row becomes a journey, and stays selected. */
+export function useJourneyUpdate(id: string): (field: string, change: Change) => string | null {
+  const session = useSessionCommands();
+  return (field, change) => {
+    const design = session.getDesign();
+    const error = session.run(`Change ${field} of ${journeyName(design, id)}`, onRow(changeJourney), {
+      journeyId: id,
+      change,
+    });
+    if (error === null && !design.journeys.has(id)) selectJourney(session, journeyIdAfter(design, id));
+    return error;
+  };
 }
 
 /** Edits a journey's peak rate, or its user count if it has one. A derived rate appears as the placeholder. */
-export function JourneyRateField({ journey }: JourneyFieldProps) {
-  const update = useJourneyUpdate(journey);
+export function JourneyRateField({ journey, isInTable = false }: JourneyFieldProps & { readonly isInTable?: boolean }) {
+  const update = useJourneyUpdate(journey.id);
   const isReadOnly = useIsReadOnly();
   const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
   const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
@@ -38,7 +58,8 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
       {journey.users === undefined ? (
         <CompactNumberField
           label={`Rate of ${name}${isGuess ? " (guessed)" : ""}`}
-          unit={`req${unit}`}
+          unit={isInTable && factor !== 1 ? unit : `req${unit}`}
+          isUnitHidden={isInTable && factor === 1}
           min={0}
           value={ratePerSecond === undefined ? null : round(ratePerSecond / factor, 5)}
           placeholder={formatNumber(effectiveRate / factor)}
@@ -47,8 +68,8 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
           // A recorded trace determines the rate.
           disabled={isReadOnly || journey.arrivals?.pattern === "trace"}
           onFocusChange={(isFocused) => setRateOnFocus(isFocused ? (rateOnFocus ?? effectiveRate) : null)}
-          onCommit={(rate) => update("rate", { ...journey, ratePerSecond: round(rate * factor, 15) })}
-          onClear={() => update("rate", withoutRate)}
+          onCommit={(rate) => update("rate", () => ({ ...journey, ratePerSecond: round(rate * factor, 15) }))}
+          onClear={() => update("rate", () => withoutRate)}
         />
       ) : (
         <CompactNumberField
@@ -59,7 +80,7 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
           max={limits.users}
           value={journey.users}
           disabled={isReadOnly}
-          onCommit={(users) => update("user count", { ...journey, users })}
+          onCommit={(users) => update("user count", () => ({ ...journey, users }))}
         />
       )}
     </FieldScope>
@@ -67,23 +88,25 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
 }
 
 /** Edits a journey's p99 latency SLO. If its SLOs are for other percentiles, the placeholder names the first. */
-export function JourneySloField({ journey }: JourneyFieldProps) {
-  const update = useJourneyUpdate(journey);
+export function JourneySloField({ journey, id = journey.id }: JourneyFieldProps & { readonly id?: string }) {
+  const update = useJourneyUpdate(id);
+  const name = useSession(({ design }) => journeyName(design, id));
   const isReadOnly = useIsReadOnly();
   const ms = p99SloOf(journey);
   const [other] = journey.latencyTargets ?? [];
   return (
-    <FieldScope value={`journey ${journey.id}`}>
+    // A row gets another ID with its first SLO, which must not end the edit.
+    <FieldScope value={`journey ${name}`}>
       <CompactNumberField
-        label={`p99 SLO of ${recordName(journey)}`}
+        label={`p99 SLO of ${name}`}
         unit="ms"
         isUnitHidden={ms === null}
         min={0}
         value={ms}
         placeholder={other === undefined ? "none" : `at p${formatNumber(other.percentile)}`}
         disabled={isReadOnly}
-        onCommit={(value) => update("p99 SLO", withP99Slo(journey, value))}
-        onClear={() => update("p99 SLO", withP99Slo(journey, null))}
+        onCommit={(value) => update("p99 SLO", (each) => withP99Slo(each, value))}
+        onClear={() => update("p99 SLO", (each) => withP99Slo(each, null))}
       />
     </FieldScope>
   );

@@ -1,5 +1,5 @@
 import type { Command, Design } from "#src/core/design/document.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
 import { splitByService } from "#src/core/paths/split-by-service.ts";
 import type { Session } from "#src/editor/session/session.ts";

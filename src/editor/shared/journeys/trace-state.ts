@@ -1,6 +1,6 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import type { TracedCall } from "#src/core/editing/journeys/trace-path.ts";
 import type { JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { splitByService } from "#src/core/paths/split-by-service.ts";

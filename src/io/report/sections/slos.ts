@@ -9,6 +9,7 @@ import { formatLikely, formatResultRange, sloOutlook } from "#src/core/metrics/t
 import { formatOutcome, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
 import { isFailing } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import type { SloResult, Verdict } from "#src/core/results/verdict-report.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
@@ -21,7 +22,7 @@ type SloContext = Pick<ReportContext, "design" | "report" | "likely">;
 
 /** Compares each journey's SLOs with their predictions. A journey with several latency SLOs shows the tightest. */
 export function sloSection(context: SloContext, withRanges: boolean): Blocks {
-  const ranked = rankJourneys(context);
+  const ranked = rankJourneys({ report: { ...context.report, journeys: rowsAndSloTotals(context.report) } });
   if (ranked.length === 0) return [];
   const { likely } = context;
   const hasRanges = likely && ranked.some(({ slos }) => slos.some((slo) => formatResultRange(slo, likely) !== null));

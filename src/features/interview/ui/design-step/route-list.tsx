@@ -2,13 +2,13 @@ import type { ReactElement, ReactNode } from "react";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import type { PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { HandledByField } from "./handled-by-field.tsx";
 import styles from "./route-list.module.css";
 
 /** Lists each journey with its route. Opening one highlights it on the canvas for editing. */
@@ -32,7 +32,7 @@ export function RouteList({ paths }: { readonly paths: readonly PathState[] }): 
             </button>
             {isOpen && (
               <div>
-                <HandledByField journeyId={journey} hideConfirm />
+                <HandledByField journeyId={journey} />
                 <p>
                   To add or remove a connection, point to it and click when its tooltip appears, or select it and press{" "}
                   <Kbd keys="J" />.

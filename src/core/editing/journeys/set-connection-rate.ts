@@ -2,14 +2,14 @@ import { applyEach, type CommandResult, rejectUnknownId } from "#src/core/design
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { rateKeys, userSettings } from "#src/core/design/guesses.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { journeyIdOf } from "#src/core/design/row-id.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findWeightedEdges, sharesToReweigh } from "#src/core/inference/weighted-edges.ts";
 import { amountOf, decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
-import { listCalls } from "../journeys/call-commands.ts";
-import { finishRouteEdit } from "../journeys/finish-route-edit.ts";
-import { onRow } from "./row-to-journey.ts";
+import { onRow } from "../rates/row-to-journey.ts";
+import { listCalls } from "./call-commands.ts";
+import { finishRouteEdit } from "./finish-route-edit.ts";
 
 /** A connection's traffic: calls a second at peak, a fraction of its caller's requests, or calls per request. */
 export type ConnectionRate = { readonly perSecond: number } | PerRequest;

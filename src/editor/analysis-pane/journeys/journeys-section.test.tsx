@@ -1,0 +1,62 @@
+// @vitest-environment dom
+import { screen, waitFor, within } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { expect, test } from "vitest";
+import { renderEditor } from "#tests/support/dom/render-editor.tsx";
+import { click, enter, expectText, find, pressUndo } from "#tests/support/dom/user.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+const shop = sketchFrom(`users 1000/s -> gateway -> cart service, order service
+cart service -> cart db
+order service -> orders db, stripe`);
+
+test("a typed rate is set, the guesses share the rest, and too much grows the total", async () => {
+  const { callRate } = await renderEditor(shop);
+  await enter("Rate of Order service: writes (guessed)", "12");
+  await waitFor(() => expect(callRate("Order service", "Stripe")).toBeCloseTo(12));
+  expect(callRate("Users", "Gateway")).toBeCloseTo(1000);
+  expect(await find("textbox", "Rate of Order service: reads (guessed)")).toHaveValue("468");
+
+  await enter("Rate of Order service: reads (guessed)", "2000");
+  expect(await screen.findByText(/The total of Users grew from 1,000.req\/s to 2,530/)).toBeVisible();
+  await click("button", "Undo");
+  await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(1000));
+});
+
+test("a name makes a row an ordinary journey with the same traffic", async () => {
+  const { callRate } = await renderEditor(shop);
+  await click("button", /^p99 of Order service: writes/);
+  await enter("Journey name", "Checkout");
+  expect(await find("textbox", "Rate of Checkout")).toHaveValue("50");
+  await waitFor(() => expect(callRate("Gateway", "Order service")).toBeCloseTo(500));
+  expect(callRate("Order service", "Stripe")).toBeCloseTo(50);
+});
+
+test("shows the six busiest rows, and the rest after a click", async () => {
+  const names = ["a", "b", "c", "d", "e", "f", "g", "h"].map((letter) => `${letter}${letter}x service`);
+  await renderEditor(sketchFrom(`users reads 80/s -> gateway -> ${names.join(", ")}`));
+  const table = await find("table", "Traffic from Users");
+  expect(within(table).getAllByRole("rowheader")).toHaveLength(6);
+  await click("button", "All 8 rows");
+  expect(within(table).getAllByRole("rowheader")).toHaveLength(8);
+});
+
+test("an unused connection can join a journey", async () => {
+  const sketch = "app (client) -> gateway -> news, search; journey Page: reads 10/s { app -> news }";
+  const { callRate, selectEdge } = await renderEditor(sketchFrom(sketch));
+  selectEdge("Gateway", "Search");
+  await expectText(await find("complementary", "Inspector"), "No journey uses this connection.");
+  await click("button", "Add to Page");
+  await waitFor(() => expect(callRate("Gateway", "Search")).toBeCloseTo(5));
+});
+
+test("a page loses its call to a deleted service", async () => {
+  const sketch =
+    "app (client) -> gateway -> account, news, quote; journey Page: reads 10/s { app -> quote; app -> news }";
+  const { select, callRate } = await renderEditor(sketchFrom(sketch));
+  select("News");
+  await userEvent.keyboard("{Delete}");
+  await waitFor(() => expect(callRate("App", "Gateway")).toBeCloseTo(10));
+  await pressUndo();
+  await waitFor(() => expect(callRate("App", "Gateway")).toBeCloseTo(20));
+});

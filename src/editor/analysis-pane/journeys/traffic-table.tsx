@@ -1,0 +1,80 @@
+import { memo, type ReactElement } from "react";
+import { nodeName } from "#src/core/design/names.ts";
+import { type Operation, operations, type TrafficLine } from "#src/core/paths/traffic-table.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { JourneyRateField } from "#src/editor/shared/journeys/journey-fields.tsx";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import styles from "./journeys.module.css";
+import { P99Cell, worstCellOf } from "./p99-cell.tsx";
+import { ServiceRateField } from "./service-rate-field.tsx";
+
+interface TrafficTableProps {
+  readonly source: string;
+  readonly lines: readonly TrafficLine[];
+  readonly selectedKey: string | null;
+}
+
+/** Lists where one client's requests go, with their rates as fields. */
+export function TrafficTable({ source, lines, selectedKey }: TrafficTableProps): ReactElement {
+  const client = useSession(({ design }) => nodeName(design, source));
+  const hasServices = lines.some(({ service }) => service !== null);
+  return (
+    <table className={styles["table"]} aria-label={`Traffic from ${client}`}>
+      <thead>
+        <tr>
+          <th scope="col">
+            From <bdi translate="no">{client}</bdi>
+            {hasServices ? " to" : ""}
+          </th>
+          <th scope="col">Reads/s</th>
+          <th scope="col">Writes/s</th>
+          <th scope="col">{hasServices ? "Slowest p99" : "p99"}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map((line) => (
+          <Line key={line.key} line={line} isSelected={line.key === selectedKey} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const Line = memo(function Line({ line, isSelected }: { readonly line: TrafficLine; readonly isSelected: boolean }) {
+  const session = useSessionCommands();
+  const worstId = useSession(({ headline }) => worstCellOf(headline, line));
+  return (
+    <tr data-selected={isSelected || undefined}>
+      <th scope="row">
+        <button
+          type="button"
+          aria-expanded={isSelected}
+          disabled={worstId === null}
+          translate="no"
+          onClick={() => selectJourney(session, isSelected ? null : worstId)}
+        >
+          <bdi>{line.label}</bdi>
+        </button>
+      </th>
+      {operations.map((operation) => (
+        <td key={operation}>
+          <RateCell line={line} operation={operation} />
+        </td>
+      ))}
+      <td>{worstId === null ? null : <P99Cell id={worstId} />}</td>
+    </tr>
+  );
+});
+
+function RateCell({ line, operation }: { readonly line: TrafficLine; readonly operation: Operation }) {
+  const { key, source, service, cells } = line;
+  const cell = cells[operation];
+  if (cell === undefined) return null;
+  if (service === null) return cell.journey && <JourneyRateField journey={cell.journey} isInTable />;
+  return (
+    <FieldScope value={`row ${key}`}>
+      <ServiceRateField source={source} serviceId={service.id} operation={operation} cell={cell} />
+    </FieldScope>
+  );
+}

@@ -1,0 +1,72 @@
+import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { expectNoViolations } from "./support/accessibility.ts";
+import { journeyRow, openJourney, openTab, paneSection } from "./support/analysis-pane.ts";
+import { pasteText } from "./support/canvas.ts";
+import { componentNode, dropFile, openHome } from "./support/editor.ts";
+import { quickAdd } from "./support/interview.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const realistic = (path: string): Buffer => readFileSync(new URL(`../support/realistic/${path}`, import.meta.url));
+const connection = (page: Page, name: string) => page.getByRole("group", { name: new RegExp(`^${name}`) });
+
+test("five actions paste a shop, set its checkouts, and find what makes them slow", async ({ page }) => {
+  await openHome(page);
+  const journeys = paneSection(page, "Journeys");
+  const actions = [
+    () => pasteText(page, realistic("reviewed/shop.line.txt").toString()),
+    () => journeys.getByRole("textbox", { name: "Rate of Order service: writes (guessed)" }).click({ timeout: 30_000 }),
+    () => page.keyboard.type("40\n"),
+    () => journeys.getByRole("button", { name: /^p99 of Order service: writes: 1\.\d\ss/u }).click({ timeout: 30_000 }),
+  ];
+  for (const act of actions) await act();
+  await expect(journeys.getByRole("radio", { name: "Slowest 1%" })).toBeChecked();
+  await expect(journeys.locator("[data-slowest]")).toContainText("Stripe");
+  await expect(componentNode(page, "Stripe")).toHaveAccessibleName(/ 40 per second/);
+  await expect(journeys).toContainText(/what is left of 8,000/);
+  await expectNoViolations(page, "Journeys", "[data-region=pane]");
+});
+
+const services = [
+  ["Browse", "Menu service", "2,000"],
+  ["Checkout", "Order service", "60"],
+  ["Track order", "Tracking service", "1,500"],
+  ["Courier location", "Location service", "3,000"],
+] as const;
+
+test("journeys get traced paths, and then new connections", async ({ page }) => {
+  await openHome(page);
+  await dropFile(page, "food.plimsoll.json", realistic("food-guessed.plimsoll.json"));
+  await expect(journeyRow(page, "Browse")).toBeVisible({ timeout: 30_000 });
+
+  await test.step("one component sets a journey's service, by keyboard", async () => {
+    for (const [journey, service, rate] of services) {
+      const section = await openJourney(page, journey);
+      await section.getByRole("button", { name: "Trace path" }).press("Enter");
+      await componentNode(page, service).press("Space");
+      await page.keyboard.press("Enter");
+      await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));
+    }
+    await page.getByRole("button", { name: "Deselect journey" }).click();
+    await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
+    await expect(connection(page, "API gateway to Search service")).toHaveAccessibleName(/not in any journey/);
+  });
+
+  await test.step("a new connection joins the selected journey, or offers to", async () => {
+    await openTab(page, "Overview");
+    const help = connection(page, "API gateway to Help");
+    await quickAdd(page, "API gateway -> Help");
+    await expect(help).toHaveAccessibleName(/not in any journey/);
+    await page.getByRole("button", { name: "Add to 4 journeys" }).click();
+    await expect(help).toHaveAccessibleName(/ 3,280\s/);
+
+    await openTab(page, "Overview");
+    await journeyRow(page, "Checkout").click();
+    await quickAdd(page, "API gateway -> Gifts");
+    await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
+    await page.getByRole("button", { name: /^Undo: / }).click();
+    await expect(connection(page, "API gateway to Gifts")).toHaveCount(0);
+  });
+});
