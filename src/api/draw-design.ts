@@ -4,7 +4,7 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { definedFields, findById, runToEnd } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";

@@ -14,6 +14,8 @@ const entryPoints = [
   "src/core/advice/supporting-analysis.ts",
   "src/core/calibration/calibrate.ts",
   "src/core/metrics/simulation/simulate-design.ts",
+  "src/core/paths/connection-rates.ts",
+  "src/core/paths/service-reports.ts",
   "src/editor/workers/analysis-loop.ts",
   "src/editor/workers/background-runner.ts",
   "src/features/interview/model/on-call/pick-incident.ts",

@@ -23,7 +23,7 @@ test("the editor has no accessibility violations on any tab, at normal load or o
   test.slow();
   await openTemplate(page);
   await page.getByRole("button", { name: /^Follow a link/ }).click();
-  await expect(page.getByText(/steps add up to/)).toBeVisible();
+  await expect(page.getByRole("list", { name: /^Steps of / })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.getAnimations().length), "animations while idle").toBe(0);
   await expectNoViolations(page, "the whole editor");
   for (const tab of tabNames.slice(1)) {

@@ -111,7 +111,7 @@ test("drawing 8 components by mouse and reading their metrics and risks takes at
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
   await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
   await input.clickOn(paneSection(page, "Journeys").getByRole("rowheader").getByRole("button").first());
-  await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
+  await expect(page.getByRole("list", { name: /^Steps of / })).toBeVisible();
   expect(input.actions).toBeLessThanOrEqual(20);
 
   await expect(componentNodes(page)).toHaveCount(8);

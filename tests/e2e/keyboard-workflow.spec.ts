@@ -119,7 +119,7 @@ test("a user can draw 9 components and read their metrics with only the keyboard
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
   await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
   await page.keyboard.press("Shift+J");
-  await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
+  await expect(page.getByRole("list", { name: /^Steps of / })).toBeVisible();
   await expect(componentNodes(page)).toHaveCount(9);
   await expect(connections(page)).toHaveCount(8);
 });

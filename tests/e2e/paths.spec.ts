@@ -45,6 +45,7 @@ test("journeys get traced paths, and then new connections", async ({ page }) => 
     for (const [journey, service, rate] of services) {
       const section = await openJourney(page, journey);
       await section.getByRole("button", { name: "Trace path" }).press("Enter");
+      await expect(page.getByRole("region", { name: "Trace path" })).toBeVisible();
       await componentNode(page, service).press("Space");
       await page.keyboard.press("Enter");
       await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));

@@ -4,7 +4,7 @@ import { cardAppearance, throughputMetric } from "#src/core/appearance/card-appe
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function analyze(text: string) {

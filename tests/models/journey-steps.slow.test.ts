@@ -13,7 +13,7 @@ import {
   type JourneySteps,
   journeySteps,
   journeyToFeature,
-} from "#src/core/metrics/diagrams/journey-steps.ts";
+} from "#src/core/metrics/steps/journey-steps.ts";
 import { handledByOf, movedJourneys } from "#src/core/paths/handled-by.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";

@@ -7,7 +7,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { costsByElement } from "#src/core/metrics/cost-text.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
-import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { failsRequests } from "#src/core/what-if/format-what-if.ts";

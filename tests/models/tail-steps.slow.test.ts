@@ -11,7 +11,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import type { RequestTrace } from "#src/core/engine/simulation/replication-record.ts";
-import { journeySteps, tailSteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps, tailSteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { addTo, findById, groupBy, maxBy, sum } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";

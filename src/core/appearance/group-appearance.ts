@@ -5,7 +5,7 @@ import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.t
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import type { JourneyStep, JourneySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { ascending, descending, groupBy, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";

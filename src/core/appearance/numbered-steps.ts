@@ -4,7 +4,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { allSteps, type Step, type StepItem, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { allSteps, type Step, type StepItem, sequenceSteps } from "#src/core/metrics/steps/sequence-steps.ts";
 import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
 import { addTo, appendTo, getOrCreate, groupBy, mapValues, unique } from "#src/core/util/collections.ts";

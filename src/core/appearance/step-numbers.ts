@@ -3,7 +3,7 @@ import {
   formatStepLatency,
   type JourneySteps,
   journeySteps,
-} from "#src/core/metrics/diagrams/journey-steps.ts";
+} from "#src/core/metrics/steps/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import {
   directCalls,

@@ -7,12 +7,10 @@ import {
   type ArrowEnd,
   type Decision,
   type DesignEdge,
-  type DesignImage,
   type DesignNode,
   type Endpoint,
   type Entity,
   endpointMethods,
-  imageTypes,
   type Journey,
   type PinnedSegment,
   priorities,
@@ -20,6 +18,7 @@ import {
 } from "./document.ts";
 import { edgeSettingsSchema } from "./edge-settings.ts";
 import { failureAnswersSchema } from "./failure-answers.ts";
+import { type DesignImage, imageTypes } from "./image-header.ts";
 import { isPlainRecord } from "./json-value.ts";
 import { limits } from "./limits.ts";
 import { journeyMeasurementsSchema, nodeMeasurementsSchema } from "./measurements.ts";

@@ -2,6 +2,7 @@ import type * as v from "valibot";
 import type { DesignMetadata } from "./design-metadata.ts";
 import type { DesignQuestion } from "./design-question.ts";
 import type { FailureAnswers } from "./failure-answers.ts";
+import type { DesignImage } from "./image-header.ts";
 import type { Measurement } from "./measurements.ts";
 import type { Prices } from "./prices.ts";
 import type { requirementsSchema } from "./requirements.ts";
@@ -10,9 +11,6 @@ import type { Color, LineStyle, Shape, Style } from "./style/style.ts";
 import type { StoredText } from "./text/stored-text.ts";
 import type { Traits } from "./traits.ts";
 import type { ShownView, View } from "./views/view.ts";
-
-/** Image formats that all browsers and image viewers support. */
-export const imageTypes = ["image/jpeg", "image/png"] as const;
 
 export type JsonValue = string | number | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 
@@ -232,17 +230,6 @@ export interface Annotation extends LineStyle, Style<"align"> {
   /** A frame's slide index in presentation mode. */
   readonly order?: number;
   readonly locked?: boolean;
-}
-
-/** An embedded image. Several annotations can share one. */
-export interface DesignImage {
-  readonly id: string;
-  readonly type: (typeof imageTypes)[number];
-  /** Width and height are in pixels. */
-  readonly width: number;
-  readonly height: number;
-  /** The base64-encoded image file. */
-  readonly data: string;
 }
 
 /** One change that a scenario makes to the model. */

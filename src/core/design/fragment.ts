@@ -8,7 +8,6 @@ import type {
   Annotation,
   Design,
   DesignEdge,
-  DesignImage,
   DesignNode,
   Endpoint,
   Entity,
@@ -26,6 +25,7 @@ import { printJson } from "./file/print-json.ts";
 import { readDesignFile } from "./file/read-design-file.ts";
 import { toProblem, type ValidationError, ValidationErrorList } from "./file/validation-error.ts";
 import { WarningList } from "./file/warning-list.ts";
+import type { DesignImage } from "./image-header.ts";
 import { isPlainRecord } from "./json-value.ts";
 import type { KindDirectory } from "./kind-directory.ts";
 import { limits } from "./limits.ts";

@@ -1,5 +1,18 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
-import type { DesignImage } from "./document.ts";
+
+/** Image formats that all browsers and image viewers support. */
+export const imageTypes = ["image/jpeg", "image/png"] as const;
+
+/** An embedded image. Several annotations can share one. */
+export interface DesignImage {
+  readonly id: string;
+  readonly type: (typeof imageTypes)[number];
+  /** Width and height are in pixels. */
+  readonly width: number;
+  readonly height: number;
+  /** The base64-encoded image file. */
+  readonly data: string;
+}
 
 type ImageHeader = Pick<DesignImage, "type" | "width" | "height">;
 

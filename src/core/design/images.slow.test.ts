@@ -6,7 +6,7 @@ import { jpegBytes, pngBytes, testJpeg, testPng } from "#tests/support/design/sa
 import { addImage } from "./commands/annotation-commands.ts";
 import { duplicateItems, pasteFragment } from "./commands/insert-copies.ts";
 import { removeItems } from "./commands/remove-items.ts";
-import type { Design, DesignImage } from "./document.ts";
+import type { Design } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import {
   extractImagesFromText,
@@ -18,6 +18,7 @@ import { printDesignFile } from "./file/print-design-file.ts";
 import { readDesignFile, readStoredDesign } from "./file/read-design-file.ts";
 import { copyFragment, printFragment, readFragment } from "./fragment.ts";
 import { nextId } from "./ids.ts";
+import type { DesignImage } from "./image-header.ts";
 import { readImageHeader } from "./image-header.ts";
 import { limits } from "./limits.ts";
 

@@ -1,8 +1,9 @@
 import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { without } from "./commands/command-result.ts";
-import type { Design, DesignImage, Table } from "./document.ts";
+import type { Design, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
+import type { DesignImage } from "./image-header.ts";
 import { limits } from "./limits.ts";
 import { allAnnotations } from "./views/view.ts";
 

@@ -17,7 +17,7 @@ import { useViewActions } from "./views/use-view-actions.ts";
 
 const ViewTabs = lazyComponent(async () => (await import("./views/view-tabs.tsx")).ViewTabs, FailedOverlay);
 const TraceBar = lazyComponent(
-  async () => (await import("./journey/trace-bar.tsx")).TraceBar,
+  async () => (await import("./trace/trace-bar.tsx")).TraceBar,
   () => <FailedOverlay />,
 );
 
@@ -38,7 +38,7 @@ export function CanvasBars(): JSX.Element | null {
       <Suspense fallback={<div className={styles["tabsSpace"]} />}>
         {hasViews && !isSequenceOpen && <ViewTabs />}
       </Suspense>
-      <Suspense>{trace && <TraceBar trace={trace} />}</Suspense>
+      <Suspense fallback={<div className={styles["loadingTrace"]} />}>{trace && <TraceBar trace={trace} />}</Suspense>
       {journeyId !== null && trace === null && <JourneyBar journeyId={journeyId} path={highlight?.path ?? null} />}
       {marks && <MarkLegend {...marks} />}
     </div>

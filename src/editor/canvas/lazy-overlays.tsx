@@ -14,7 +14,7 @@ const Markers = lazyComponent(
 );
 
 const RateEditor = lazyComponent(
-  async () => (await import("./journey/rate-editor.tsx")).RateEditor,
+  async () => (await import("./insert/rate-editor.tsx")).RateEditor,
   () => <FailedOverlay />,
 );
 

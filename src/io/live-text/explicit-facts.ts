@@ -1,7 +1,7 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { type Guessable, isExplicitlyDisplayOnly, isGuessed, singleRateRule } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { isClientTraffic, nodeName } from "#src/core/design/names.ts";
 import { joinsPrevious, type RouteEntry } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { getOrCreate, groupBy, keyBy, mapValues, sumBy } from "#src/core/util/collections.ts";
@@ -32,7 +32,11 @@ export function explicitFacts(design: Design): ExplicitFacts {
     const writable = new Map([...design.edges].filter(([, { source, target }]) => source !== target));
     const journeys = mapValues(design.journeys, (journey) => journeyFacts(withoutRateLines(design, journey), writable));
     const names = mapValues(journeys, (facts) => String(facts.get("name")));
-    const plain = [...design.journeys.values()].filter((journey) => isPlainRate(withoutRateLines(design, journey)));
+    const plain = [...design.journeys.values()].filter(
+      // A row that became a journey has a name like a client's, but it's a block of its own.
+      (journey) =>
+        isPlainRate(withoutRateLines(design, journey)) && (!journey.route || isClientTraffic(design, journey)),
+    );
     for (const [source, all] of groupBy(plain, ({ source }) => source)) {
       // A block with a rate would state a guessed mix, so a routed journey stays part of its total.
       const isMix = all.length === 2 && all.every((each) => isShareOfTotal(design, each));

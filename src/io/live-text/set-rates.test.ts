@@ -130,7 +130,8 @@ describe("a service's rate", () => {
     const design = edit(typed(`${shop}\n${line}`), rowToJourney, { id: "shoppers-writes/order-service" });
     const { text, problems } = showText(design);
     expect(problems).toEqual([]);
-    expect(text).toContain('journey "Order service: writes": from shoppers');
+    expect(text).toContain('journey "Order service: writes": from shoppers, writes, 40/s');
+    expect(text).not.toMatch(/\d\.\d{4}|"Shoppers: writes"/);
     expect(rateOf(typed(text), "gateway-to-order-service")).toBe(rateOf(design, "gateway-to-order-service"));
   });
 

@@ -1,8 +1,9 @@
 import { annotationTextMarks, bodyMarks, leaderMark } from "#src/core/appearance/marks/annotation-marks.ts";
 import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
-import type { Annotation, DesignImage } from "#src/core/design/document.ts";
+import type { Annotation } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
+import type { DesignImage } from "#src/core/design/image-header.ts";
 import { minOf } from "#src/core/util/collections.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { boxAttributes, escapeXml, num } from "./svg-text.ts";

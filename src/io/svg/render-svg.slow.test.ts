@@ -6,7 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { hostileDesign, hostileNames, reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml, type XmlElement } from "#tests/support/io/xml.ts";

@@ -27,7 +27,7 @@ import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/desig
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import type { JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
+import type { JourneyStep } from "#src/core/metrics/steps/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";

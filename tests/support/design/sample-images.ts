@@ -1,5 +1,6 @@
-import type { Design, DesignImage } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import type { DesignImage } from "#src/core/design/image-header.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
 
 /** Small, valid image files that are encoded without a library. */

@@ -12,7 +12,7 @@ import {
   sequenceSteps,
   syncItems,
   targetsOf,
-} from "#src/core/metrics/diagrams/sequence-steps.ts";
+} from "#src/core/metrics/steps/sequence-steps.ts";
 import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";

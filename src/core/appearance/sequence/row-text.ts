@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import type { Step } from "#src/core/metrics/diagrams/sequence-steps.ts";
+import type { Step } from "#src/core/metrics/steps/sequence-steps.ts";
 import { directCalls } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, toSingleLine } from "#src/core/util/format.ts";

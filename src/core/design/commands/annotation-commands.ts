@@ -1,8 +1,9 @@
 import { succeed } from "#src/core/util/result.ts";
 import { imageSchema } from "../design-schema.ts";
-import type { Annotation, Command, DesignImage } from "../document.ts";
+import type { Annotation, Command } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
+import type { DesignImage } from "../image-header.ts";
 import { readImageHeader } from "../image-header.ts";
 import { checkImageLimits, mergeImages } from "../images.ts";
 import type { KindDirectory } from "../kind-directory.ts";

@@ -1,6 +1,7 @@
 import { checksum } from "#src/core/util/checksum.ts";
 import { getOrCreate, indexById, unique } from "#src/core/util/collections.ts";
-import type { Design, DesignImage } from "../document.ts";
+import type { Design } from "../document.ts";
+import type { DesignImage } from "../image-header.ts";
 
 /** Base64 image data by image reference. */
 export type ImageDataByRef = ReadonlyMap<string, string>;

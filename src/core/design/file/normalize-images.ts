@@ -1,4 +1,4 @@
-import type { DesignImage } from "../document.ts";
+import type { DesignImage } from "../image-header.ts";
 import { readImageHeader } from "../image-header.ts";
 import { checkImageLimits, checkTotalImageLimits } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";

@@ -1,5 +1,6 @@
 import { ascending, definedFields } from "#src/core/util/collections.ts";
-import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
+import type { Annotation, Design, DesignNode, Position } from "../document.ts";
+import type { DesignImage } from "../image-header.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";

@@ -7,9 +7,8 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isListedWithout, listedCalls, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
-import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
+import { leadingOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { tokenize } from "#src/core/inference/tokens.ts";
 import { forwardsRequests, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
@@ -29,12 +28,6 @@ export function toCallFields({ calls, operation, condition: wanted, of }: Settin
     ...(condition !== undefined && { condition }),
     ...(typeof of === "string" && of !== "" && { of }),
   };
-}
-
-/** Returns the operation that a phrase starts with, as in "save order". */
-export function leadingOperation(text: string): "read" | "write" | null {
-  const [name = ""] = text.split(" ");
-  return labeledOperation({ label: tokenize(name), record: { id: "", source: "", target: "", name } });
 }
 
 /** Reads a label such as "save order" or "10% of orders". Inference can't, because it never changes a route. */

@@ -10,6 +10,7 @@ import { journeyName, namesIn, unusedName } from "#src/core/design/names.ts";
 import type { Handler } from "#src/core/paths/handled-by.ts";
 import { routeThrough } from "#src/core/paths/route-through.ts";
 import { rowSharesOf } from "#src/core/paths/split-by-service.ts";
+import { setRateOf } from "#src/core/paths/traffic-split.ts";
 import { definedFields, filterKeys, nonEmpty } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -28,7 +29,7 @@ export const rowToJourney: Command<{ readonly id: string }> = (design, { id }) =
   const [service, share] = [...rowSharesOf(design, parent)].find(([each]) => each.id === serviceId) ?? [];
   if (service === undefined || share === undefined) return rejectUnknownId("journeys", id);
   const total = journeyRatePerSecond(design, parent);
-  const ratePerSecond = roundToDigits(share * total, 12);
+  const ratePerSecond = setRateOf(parent, service) ?? roundToDigits(share * total, 10);
   const { ranges: _, ...rest } = withServiceRate(parent, service, 0);
   const remaining = { ...rest, ratePerSecond: roundToDigits(Math.max(0, total - ratePerSecond), 12) };
   const { source, operation, arrivals, latencyTargets, availabilityTarget, consistency, priority, route } = parent;

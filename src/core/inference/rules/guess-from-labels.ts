@@ -160,3 +160,9 @@ export function isFanOut({ source, target, label, values }: SketchEdge): boolean
       source.outgoing.some((other) => other.target !== target && other.values.get("order") === order))
   );
 }
+
+/** Returns the operation that a phrase starts with, as in "save order". */
+export function leadingOperation(text: string): "read" | "write" | null {
+  const [name = ""] = text.split(" ");
+  return labeledOperation({ label: tokenize(name), record: { id: "", source: "", target: "", name } });
+}

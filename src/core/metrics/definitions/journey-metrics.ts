@@ -6,7 +6,7 @@ import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatQueueDelay } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
-import { formatStepDuration, tailSteps } from "../diagrams/journey-steps.ts";
+import { formatStepDuration, tailSteps } from "../steps/journey-steps.ts";
 import { formatJourneyAvailability } from "../text/format-verdict.ts";
 import { formatMissingLatency, formatOutcome, formatWorstShare } from "../text/outcome-text.ts";
 import { lacksLatency } from "../worst-journey.ts";

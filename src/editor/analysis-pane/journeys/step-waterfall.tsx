@@ -8,7 +8,7 @@ import {
   journeySteps,
   type TimedSteps,
   tailSteps,
-} from "#src/core/metrics/diagrams/journey-steps.ts";
+} from "#src/core/metrics/steps/journey-steps.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";

@@ -1,7 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { addImage } from "#src/core/design/commands/annotation-commands.ts";
-import type { DesignImage, Position } from "#src/core/design/document.ts";
+import type { Position } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import type { DesignImage } from "#src/core/design/image-header.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
 import { formatImageSize, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";

@@ -1,5 +1,6 @@
 import { NodeToolbar, Position } from "@xyflow/react";
-import type { Annotation, DesignImage } from "#src/core/design/document.ts";
+import type { Annotation } from "#src/core/design/document.ts";
+import type { DesignImage } from "#src/core/design/image-header.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";

@@ -13,9 +13,9 @@ import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { expectText } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { describeTrace, finishTracing, previewOf, withStep } from "../trace/trace-steps.ts";
 import { applyRate, rateFormOf } from "./edit-rate.ts";
 import { journeyRatesOf } from "./journey-rates.ts";
-import { describeTrace, finishTracing, previewOf, withStep } from "./trace-steps.ts";
 
 const shop = sketchFrom(`users 1000/s -> gateway -> cart service, order service
 cart service -> cart db

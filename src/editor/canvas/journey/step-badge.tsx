@@ -1,6 +1,6 @@
 import { useShallow } from "zustand/react/shallow";
 import { numberedJourneyOf } from "#src/core/appearance/numbered-steps.ts";
-import { describeStep, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { describeStep, type JourneyStep } from "#src/core/metrics/steps/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -7,7 +7,7 @@ import { type Box, type BoxesById, centerOf, containsPoint } from "#src/core/des
 import { recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 

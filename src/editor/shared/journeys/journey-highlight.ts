@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";

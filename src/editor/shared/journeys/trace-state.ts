@@ -2,7 +2,7 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import type { TracedCall } from "#src/core/editing/journeys/trace-path.ts";
-import type { JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import type { JourneySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { isEditable } from "#src/editor/session/actions.ts";

@@ -1,6 +1,6 @@
 import * as v from "valibot";
-import type { DesignImage } from "#src/core/design/document.ts";
 import type { StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
+import type { DesignImage } from "#src/core/design/image-header.ts";
 import { recordingExtension } from "./recording-text.ts";
 
 /** Maximum uncompressed size of a backup, in bytes. Both the reader and the writer enforce it. */

@@ -1,9 +1,10 @@
 import { type UnzipFileInfo, unzipSync } from "fflate";
-import { type Design, imageTypes, type Problem } from "#src/core/design/document.ts";
+import { type Design, type Problem } from "#src/core/design/document.ts";
 import { extractImagesFromText, findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { ReadableDesign, StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
+import { imageTypes } from "#src/core/design/image-header.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";

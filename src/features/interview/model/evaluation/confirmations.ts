@@ -3,7 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
 import type { Role } from "../questions/question.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";

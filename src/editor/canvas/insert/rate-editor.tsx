@@ -7,9 +7,9 @@ import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
-import { AnchoredPopover } from "../insert/anchored-popover.tsx";
-import { applyRate, rateFormOf } from "./edit-rate.ts";
-import styles from "./rate.module.css";
+import { applyRate, rateFormOf } from "../journey/edit-rate.ts";
+import styles from "../journey/rate.module.css";
+import { AnchoredPopover } from "./anchored-popover.tsx";
 
 /** Edits a connection's rate next to its label. Enter or a click elsewhere applies it, and Escape discards it. */
 export function RateEditor({ edge }: { readonly edge: DesignEdge }): ReactElement | null {

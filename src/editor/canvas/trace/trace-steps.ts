@@ -5,7 +5,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
 import { callersUpFrom, type TracedCall, tracePath } from "#src/core/editing/journeys/trace-path.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { passThroughPath, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
