@@ -138,7 +138,6 @@ describe("a drawing with one client", () => {
   it("names the percentages and components of its split", () => {
     expect(firstQuestion(importGraph(draw("gateway > cart"), rate).design)).toMatchObject({
       answers: [{ label: "50%, 50%" }, { label: "80% to menu" }, { label: "80% to cart" }],
-      other: { label: "Percentages for menu and cart" },
     });
   });
 

@@ -21,6 +21,7 @@ import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metr
 import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { riskListNote } from "#src/core/risks/risk-notes.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -109,7 +110,7 @@ export function formatDetails(
     ...writeText(
       dataTable(
         "Journeys",
-        report.journeys.map((journey) => ({
+        rowsAndSloTotals(report).map((journey) => ({
           ...journeyColumns(design, report, journey, ...journeyMetricIds),
           SLOs: formatSloStatus(design, journey),
         })),

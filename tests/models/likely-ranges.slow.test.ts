@@ -352,7 +352,7 @@ test("other journeys and bands don't change the ranges, and a band passes throug
 });
 
 test.each([
-  ["an overloaded design", sketchFrom("users 5k/s -> api x2 -> postgres")],
+  ["an overloaded design", sketchFrom("users reads 5k/s -> api x2 -> postgres")],
   ["a fixed number of users", chain({ ratePerSecond: undefined, users: 400, thinkTimeMs: 4000 }, ranged)],
 ])("at a low load, the band of %s is close to the range at that load", (_, design) => {
   const { load = 0, p99Ms = [] } = likelyRanges(solve(design), { withBands: true }).journeys[0]?.band?.[1] ?? {};

@@ -16,6 +16,7 @@ import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { formatMissingLatency } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
 import { BottlenecksSection } from "#src/editor/analysis-pane/performance/bottlenecks-section.tsx";
 import { UtilizationSection } from "#src/editor/analysis-pane/performance/utilization-section.tsx";
@@ -119,7 +120,7 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);
-  const slowest = report.journeys.find(({ id }) => latency.at(-1)?.startsWith(`${journeyName(design, id)}, `));
+  const slowest = rowsAndSloTotals(report).find(({ id }) => latency.at(-1)?.startsWith(`${journeyName(design, id)}, `));
   const p99 = cellOf(journeys, journeyName(design, slowest?.id ?? ""), "p99");
   const missing = normalize(formatMissingLatency(slowest?.outcome ?? null));
   // If an overload fails requests, the tile has the p99 of the others in its details.

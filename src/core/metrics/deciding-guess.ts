@@ -129,7 +129,8 @@ function trafficGuess(design: Design, report: HeadlineReport, id: string): Decid
   const reaching = sumBy(cells, (cell) => (cell.line.source === line.source ? cell.ratePerSecond : 0));
   // If all of a client's requests get there, their split decides nothing.
   if (reaching > 0.99 * total) return null;
-  const rate = `${operation}s/s to ${line.label}`;
+  const client = trafficTableOf(design).length > 1 ? ` from ${nodeName(design, line.source)}` : "";
+  const rate = `${operation}s/s${client} to ${line.label}`;
   return {
     target: { type: "cell", source: line.source, serviceId: line.service.id, operation },
     name: rate,

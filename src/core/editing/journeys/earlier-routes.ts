@@ -1,9 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
-import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { isClientTraffic } from "#src/core/design/names.ts";
 import { journeysByNode } from "#src/core/inference/check-traffic.ts";
 import { forwardsRequests, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
@@ -11,10 +12,15 @@ import { sameJson } from "#src/core/util/same-json.ts";
 
 /**
  * A new journey doesn't reroute the others. Wherever the updated guesses of a client or router would, the earlier
- * journeys keep their targets, as a guess.
+ * journeys keep their targets, as a guess. So do a client's reads and writes if another journey gets a route.
  */
 export function withEarlierRoutes(before: Design, edited: Design, after: Design): Design {
-  if ([...edited.journeys.keys()].every((id) => before.journeys.has(id))) return after;
+  const hasNewJourney = [...edited.journeys.keys()].some((id) => !before.journeys.has(id));
+  const isRerouted = ({ id, route }: Journey): boolean => !sameJson(route, before.journeys.get(id)?.route);
+  const hasNewRoute = [...edited.journeys.values()].some((journey) => journey.route && isRerouted(journey));
+  if (!hasNewJourney && !hasNewRoute) return after;
+  const stays = (journey: Journey | undefined): boolean =>
+    journey !== undefined && (hasNewJourney || (isClientTraffic(after, journey) && !isRerouted(journey)));
   const changed = [...after.edges.values()].filter((edge) => !sameJson(edge, before.edges.get(edge.id) ?? edge));
   if (changed.length === 0) return after;
   const [earlier, later] = [journeysByNode(before), journeysByNode(after)];
@@ -34,7 +40,7 @@ export function withEarlierRoutes(before: Design, edited: Design, after: Design)
       const isUsed = journeyCallsOf(design, catalog, journeyId, caller).some(({ edge }) => edge === edgeId);
       return call !== undefined && isUsed ? meanCalls(call, journeyId) : 0;
     };
-    const stayed = idsOf(earlier.get(caller) ?? []).filter((id) => after.journeys.has(id));
+    const stayed = idsOf(earlier.get(caller) ?? []).filter((id) => stays(after.journeys.get(id)));
     const old = targets.map(({ edge }) => edge.id).filter((id) => before.edges.has(id));
     if (stayed.every((id) => old.every((edge) => countIn(before, id, edge) === countIn(after, id, edge)))) continue;
     for (const { edge } of targets) {

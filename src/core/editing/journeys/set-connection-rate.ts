@@ -7,6 +7,7 @@ import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { findWeightedEdges, sharesToReweigh } from "#src/core/inference/weighted-edges.ts";
 import { amountOf, decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { onRow } from "../rates/row-to-journey.ts";
 import { listCalls } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
@@ -63,6 +64,20 @@ export const setConnectionRate: Command<SetConnectionRateArgs> = (design, { edge
   return applyEach(design, [...shares, { edge, share: rate.fraction }], (changed, each) =>
     replaceRate(changed, each.edge, "weight", each.share),
   );
+};
+
+/** Multiplies one journey's calls over a connection that it shares with others. Its route then lists the caller. */
+export const scaleJourneyCalls: Command<{
+  readonly journeyId: string;
+  readonly edge: DesignEdge;
+  readonly factor: number;
+}> = (design, { journeyId, edge, factor }) => {
+  const scale = (call: RouteCall): readonly RouteCall[] =>
+    factor === 0 ? [] : [{ ...call, calls: roundToDigits(factor * (call.calls ?? 1), 6) }];
+  const listed = listCalls(design, { journeyId, callerId: edge.source }, (calls) =>
+    calls.flatMap((call) => (call.edge === edge.id ? scale(call) : call)),
+  );
+  return finishRouteEdit(design, journeyId, listed);
 };
 
 /** Values per journey stay, because they say which journeys make the call. */

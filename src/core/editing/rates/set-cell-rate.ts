@@ -35,7 +35,8 @@ export const setCellRate: Command<CellRate> = (design, { source, serviceId, oper
   const general = generalJourneyOf(design, source, operation);
   const isOwnJourney = cell.journey !== null && cell.journey !== general;
   const isOnlyService = !handlersOf(design, source).hasChoice;
-  const isPart = general !== undefined && !isOwnJourney && !isOnlyService && baseSharesOf(design, general).has(service);
+  const isShared = general !== undefined && (!isOnlyService || journeysSharingTotal(design, general).length > 1);
+  const isPart = isShared && !isOwnJourney && baseSharesOf(design, general).has(service);
   if (isPart) return setPart(design, general, service, cell, rate);
   if (rate === null) return succeed(design);
   // A write journey without traffic would still change which calls are guessed to be for writes only.

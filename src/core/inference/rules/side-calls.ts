@@ -21,7 +21,7 @@ import { holdsSeparateData } from "./cache-contents.ts";
 import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
 import { callsTokenIssuer, isOnRequestPath, isPossibleCall, namesWriteStep } from "./imported-calls.ts";
 import { completeNode } from "./node-settings.ts";
-import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
+import { carries, hasServiceRates, isOverhead, restrict, type Visit } from "./node-traffic.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
 
 /** Guesses traffic for calls that most requests don't make, such as retries, alerts, and telemetry. */
@@ -80,7 +80,11 @@ export function guessCheck({ node, flows, hasReads }: Visit, edge: SketchEdge): 
 
 /** Returns true if a service has no data that some requests write and others read. */
 function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
-  const isMixGuessed = visit.flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
+  const guessed = visit.flows.filter(({ journey }) => isGuessed(journey, "ratePerSecond"));
+  // A row that became a journey is still part of its client's guessed mix.
+  const isMixGuessed = visit.flows.every(
+    (flow) => guessed.includes(flow) || hasServiceRates(guessed, flow.journey.source),
+  );
   if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed) return false;
   // An explicit percentage already picked these requests, so a guessed mix doesn't divide them again.
   if (visit.isPicked) return true;

@@ -1,7 +1,9 @@
 // @vitest-environment dom
-import { screen, waitFor, within } from "@testing-library/react";
+
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
+import { tracePath } from "#src/core/editing/journeys/trace-path.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { click, enter, expectText, find, pressUndo } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -19,7 +21,7 @@ test("a typed rate is set, the guesses share the rest, and too much grows the to
 
   await enter("Rate of Order service: reads (guessed)", "2000");
   expect(await screen.findByText(/The total of Users grew from 1,000.req\/s to 2,530/)).toBeVisible();
-  await click("button", "Undo");
+  await pressUndo();
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(1000));
 });
 
@@ -30,6 +32,17 @@ test("a name makes a row an ordinary journey with the same traffic", async () =>
   expect(await find("textbox", "Rate of Checkout")).toHaveValue("50");
   await waitFor(() => expect(callRate("Gateway", "Order service")).toBeCloseTo(500));
   expect(callRate("Order service", "Stripe")).toBeCloseTo(50);
+});
+
+test("tracing a new journey leaves the rows of its service as they are", async () => {
+  const { callRate, session } = await renderEditor(shop);
+  await click("button", "Add journey");
+  await enter("Rate of New journey", "20");
+  const calls = [{ callerId: "users", targetId: "cart-service" }];
+  const journeyId = [...session.getDesign().journeys.keys()].at(-1) ?? "";
+  act(() => void session.run("Trace", tracePath, { journeyId, calls }));
+  await waitFor(() => expect(callRate("Gateway", "Cart service")).toBeCloseTo(520));
+  expect(callRate("Gateway", "Order service")).toBeCloseTo(500);
 });
 
 test("shows the six busiest rows, and the rest after a click", async () => {

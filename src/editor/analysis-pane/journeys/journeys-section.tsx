@@ -65,6 +65,22 @@ export function JourneysSection(): ReactElement {
     if (source !== null) setAddedId(addJourneyFrom(session, source, name));
   }
 
+  function renderTable({ source, lines: own }: ClientTraffic): ReactElement | null {
+    const visible = own.filter((line) => shown.includes(line));
+    if (visible.length === 0) return null;
+    return <TrafficTable key={source} source={source} lines={visible} selectedKey={selected?.key ?? null} />;
+  }
+
+  // The details follow the table that has the open row.
+  const detailsIndex = clients.findIndex(({ source }) => source === selected?.source) + 1 || clients.length;
+  const footer = (
+    <>
+      {shown.length < lines.length ? (
+        <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(lines.length)} rows</PaneLink>
+      ) : null}
+      {hasTraffic(design) ? <TableNote clients={clients} /> : <PaneNote>Enter a rate to see metrics.</PaneNote>}
+    </>
+  );
   return (
     <PaneSection
       id="journeys"
@@ -76,23 +92,20 @@ export function JourneysSection(): ReactElement {
         )
       }
     >
-      <div ref={tables} className={styles["tables"]} onInput={() => setPinnedKeys(shown.map(({ key }) => key))}>
-        {clients.map(({ source, lines: own }) => {
-          const visible = own.filter((line) => shown.includes(line));
-          if (visible.length === 0) return null;
-          return <TrafficTable key={source} source={source} lines={visible} selectedKey={selected?.key ?? null} />;
-        })}
+      <div ref={tables} onInput={() => setPinnedKeys(shown.map(({ key }) => key))}>
+        {clients.slice(0, detailsIndex).map(renderTable)}
+        {detailsIndex === clients.length && footer}
+        {selectedId !== null && <RowDetails id={selectedId} line={selected} isNew={selectedId === addedId} />}
+        {clients.slice(detailsIndex).map(renderTable)}
+        {detailsIndex < clients.length && footer}
       </div>
-      {shown.length < lines.length ? (
-        <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(lines.length)} rows</PaneLink>
-      ) : null}
-      {hasTraffic(design) ? <GuessNote clients={clients} /> : <PaneNote>Enter a rate to see metrics.</PaneNote>}
-      {selectedId !== null && <RowDetails id={selectedId} line={selected} isNew={selectedId === addedId} />}
     </PaneSection>
   );
 }
 
-function GuessNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
+function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
+  const isAtPeak = useSession(({ load }) => load === 1);
+  if (!isAtPeak) return <PaneNote>Rates are at peak load. Latencies are at the load on the slider.</PaneNote>;
   const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
   const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
   if (guessed === undefined) return null;

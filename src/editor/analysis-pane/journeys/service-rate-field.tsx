@@ -6,6 +6,7 @@ import { type Operation, type TrafficCell, trafficTableOf } from "#src/core/path
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 
 interface ServiceRateFieldProps {
@@ -55,7 +56,14 @@ export function ServiceRateField({ source, serviceId, operation, cell }: Service
 
   return (
     <div
-      onKeyDownCapture={({ key, target }) => {
+      onKeyDownCapture={(event) => {
+        const { key, target } = event;
+        // The browser's own undo would replay old keystrokes into the applied value.
+        if (draft === undefined && key.toLowerCase() === "z" && (event.ctrlKey || event.metaKey)) {
+          consumeEvent(event);
+          if (event.shiftKey) session.redo();
+          else session.undo();
+        }
         isCanceled.current = key === "Escape";
         const isUntouched = target instanceof HTMLInputElement && Number(target.value) === shown;
         if (key === "Enter") apply(draft === undefined && cell.isGuess && isUntouched ? shown : draft);

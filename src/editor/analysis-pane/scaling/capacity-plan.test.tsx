@@ -56,10 +56,13 @@ test("latency has a likely range, and an unreachable SLO names the components re
   await renderEditor(await templateDesign("url-shortener"), { analyses: ["plan", "scaling", "answer", "likely"] });
   await find("button", /^p99 latency.*likely/i);
   await click("button", /^p99 latency/);
+  expect(await find("radio", "Slowest 1%")).toBeChecked();
+  await click("button", "Percentiles");
+  await click("button", /explain p99 latency$/);
   await expectText(await find("region", /^Explanation: Follow a link/), /likely [\d.]+ to .*10th to 90th percentile/i);
   await userEvent.keyboard("{Escape}");
 
-  await click("button", /^Follow a link/, await openSection("Journeys"));
+  await click("tab", "Overview");
   await enter(/SLO of Follow a link/, "25");
   const plan = await openPlan();
   await expectText(plan, "even with no queueing, so more instances can't meet the 25 ms SLO");

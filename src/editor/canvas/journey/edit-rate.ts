@@ -1,14 +1,23 @@
+import { isPicked } from "#src/core/compile/resolve/call-scales.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { parseConnectionRate, setConnectionRate } from "#src/core/editing/journeys/set-connection-rate.ts";
+import {
+  parseConnectionRate,
+  scaleJourneyCalls,
+  setConnectionRate,
+} from "#src/core/editing/journeys/set-connection-rate.ts";
+import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
 import { setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
+import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { edgeReport } from "../report-by-id.ts";
 import { type JourneyRate, setCountOf } from "./journey-rates.ts";
 
@@ -20,26 +29,35 @@ interface RateForm {
   readonly text: string;
 }
 
-/** Says what a typed rate sets: the selected row, or else the connection's total. */
-export function rateFormOf({ design, headline, load }: SessionState, edge: DesignEdge, own?: JourneyRate): RateForm {
+function totalRateOf({ headline, load }: SessionState, edge: DesignEdge): number | undefined {
+  const demand = edgeReport(headline, edge.id)?.demandPerSecond;
+  return demand === undefined ? undefined : demand / load;
+}
+
+/** Returns what a typed rate sets, if other journeys use the connection too. Null if they don't. */
+function sharedScopeOf(state: SessionState, edge: DesignEdge, own?: JourneyRate): "journey" | "total" | null {
+  if (own === undefined || (totalRateOf(state, edge) ?? 0) <= 1.005 * own.perSecond) return null;
+  const isWeighted = routableEdges(state.design, edge.source).some(isPicked);
+  return own.perSecond === 0 || isWeighted || "ratePerSecond" in userSettings(edge) ? "total" : "journey";
+}
+
+/** Says what a typed rate sets: the selected row, its calls over the connection, or else the connection's total. */
+export function rateFormOf(state: SessionState, edge: DesignEdge, own?: JourneyRate): RateForm {
+  const { design } = state;
   const journey = design.journeys.get(journeyIdOf(own?.journeyId ?? ""));
   const name = own && journeyName(design, own.cell?.id ?? own.journeyId);
   const hint = `Type ${examples}.`;
   if (own?.cell) return { label: `Peak rate of ${name}`, hint, text: formatRate(own.perSecond) };
-  const demand = edgeReport(headline, edge.id)?.demandPerSecond;
-  const total = demand === undefined ? undefined : demand / load;
-  const isShared = own !== undefined && total !== undefined && total > 1.005 * own.perSecond;
+  const scope = sharedScopeOf(state, edge, own);
+  const rate = scope === "journey" ? own?.perSecond : totalRateOf(state, edge);
   const isListed = listedCalls(journey ?? {}, edge.source) !== null;
   const count = setCountOf(edge, journey);
-  const notes = [
-    hint,
-    isShared && `${name} makes ${formatRate(own.perSecond)} of the ${formatRate(total)}.`,
-    isShared && isListed && "A percentage or count applies only to this journey.",
-  ];
+  const note = `A percentage or count applies to ${isListed ? "this journey only" : "all journeys"}.`;
+  const suffix = { journey: ` in ${name}`, total: ", all journeys" };
   return {
-    label: `Peak rate of ${connectionName(design, edge)}${isShared ? ", all journeys" : ""}`,
-    hint: joinNonEmpty(notes, " "),
-    text: count !== null ? formatCallCount(count) : total === undefined ? "" : formatRate(total),
+    label: `Peak rate of ${connectionName(design, edge)}${scope === null ? "" : suffix[scope]}`,
+    hint: joinNonEmpty([hint, scope !== null && note], " "),
+    text: count !== null ? formatCallCount(count) : rate === undefined ? "" : formatRate(rate),
   };
 }
 
@@ -54,6 +72,12 @@ export function applyRate(session: Session, edge: DesignEdge, text: string, own?
   const design = session.getDesign();
   const isZero = "fraction" in rate && rate.fraction === 0;
   const journey = design.journeys.get(journeyIdOf(own?.journeyId ?? ""));
+  if (own && !own.cell && "perSecond" in rate && sharedScopeOf(session.getState(), edge, own) === "journey") {
+    const args = { journeyId: own.journeyId, edge, factor: rate.perSecond / own.perSecond };
+    const problem = session.run(`Set the rate of ${connectionName(design, edge)}`, onRow(scaleJourneyCalls), args);
+    if (problem === null) selectJourney(session, journeyIdAfter(design, own.journeyId));
+    return problem;
+  }
   if (!own?.cell || journey === undefined || !("perSecond" in rate || isZero)) {
     const args = { edgeId: edge.id, rate, ...definedFields({ journeyId: own?.journeyId }) };
     return session.run(`Set the rate of ${connectionName(design, edge)}`, setConnectionRate, args);

@@ -43,7 +43,7 @@ async function selectOrders() {
   return { ...editor, rowId, into };
 }
 
-test("a rate on the connection into a row's service sets the row, and any other sets the total", async () => {
+test("a rate on the connection into a row's service sets the row, and on a shared one, its own calls", async () => {
   const { session, into } = await selectOrders();
   const { edge, own } = into("Order service");
   expect(own?.isSet).toBe(false);
@@ -53,8 +53,10 @@ test("a rate on the connection into a row's service sets the row, and any other 
   const shared = into("Orders DB");
   await waitFor(() => expect(session.getState().reportRevision).toBe(session.getState().modelRevision));
   const form = rateFormOf(session.getState(), shared.edge, shared.own);
-  expect(form.label).toMatch(/all journeys$/);
-  act(() => expect(applyRate(session, shared.edge, form.text, shared.own)).toBeNull());
+  expect(form).toMatchObject({ label: expect.stringMatching(/in Order service: writes$/), text: "40/s" });
+  act(() => expect(applyRate(session, shared.edge, "120/s", shared.own)).toBeNull());
+  await waitFor(() => expect(into("Orders DB").own?.perSecond).toBeCloseTo(120));
+  expect(into("Order service").own?.perSecond).toBeCloseTo(40);
 });
 
 test("tracing a row makes it a journey in one undo step, and the selection follows", async () => {

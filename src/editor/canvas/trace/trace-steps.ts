@@ -79,7 +79,8 @@ export function previewOf(stored: Design, { journeyId: id, sourceId, calls }: Tr
 export function describeTrace(design: Design, trace: Trace): string {
   const last = trace.calls.at(-1);
   const current = nodeName(design, currentStepOf(trace));
-  if (last === undefined || trace.branchId !== null) return `Click what ${current} calls, or focus it and press Space.`;
+  if (last === undefined || trace.branchId !== null)
+    return `Click what ${current} calls, or use the arrow keys and Space.`;
   const connection = needsConnection(design, last) ? " over a new connection" : "";
   return `Step ${trace.calls.length}: ${nodeName(design, last.callerId)} calls ${current}${connection}.`;
 }

@@ -44,8 +44,8 @@ export function useTraceInput(tools: CanvasTools): void {
       else if (target !== document.body && !isWithin(target, ".react-flow")) return false;
       else if (direction !== null) moveFocus(tools, id ?? currentStepOf(trace), direction);
       else if (key === "Enter" && !isWithin(target, "button, a")) finishTracing(session, trace);
-      else if (key !== " " || id === null) return false;
-      else if (!repeat) addStep(trace, id);
+      else if (key !== " " || isWithin(target, "button, a")) return false;
+      else if (id !== null && !repeat) addStep(trace, id);
       return true;
     }
 
