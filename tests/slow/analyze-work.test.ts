@@ -38,9 +38,11 @@ function countWork({ fileName, text }: DesignCase, ...flags: string[]): Work {
 it.each([
   { ...food, maxCompiles: 17 },
   { ...fiveComponents, maxCompiles: 14 },
-])("compiles $id at most $maxCompiles times, and lists three questions", (design) => {
+])("compiles $id at most $maxCompiles times, and finds three questions", (design) => {
   const { stdout, compiles } = countWork(design);
-  expect(stdout.match(/\? Assumed: /g)).toHaveLength(3);
+  // The summary counts the questions that don't fit on its screen.
+  const unlisted = Number(/(\d) more question/.exec(stdout)?.[1] ?? 0);
+  expect(stdout.match(/\? Assumed: /g)).toHaveLength(3 - unlisted);
   expect(compiles).toBeGreaterThan(0);
   expect(compiles).toBeLessThanOrEqual(design.maxCompiles);
 });

@@ -56,7 +56,8 @@ describe.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 2, full:
           if (sequence.meanMs === null || layout.response === null) continue;
           const shownMs = sumBy(layout.rows, ({ latency }) => (latency?.isInTotal ? toNumber(latency.text) : 0));
           expect(shownMs).toBeCloseTo(toNumber(layout.total), 6);
-          expect(shownMs).toBeCloseTo(sequence.meanMs, sequence.meanMs < 1000 ? 1 : 0);
+          // Rounding moves a mean such as 1,751.5 ms by exactly half of the last digit.
+          expect(Math.abs(shownMs - sequence.meanMs)).toBeLessThanOrEqual(sequence.meanMs < 1000 ? 0.05 : 0.5);
         }
       }
     });

@@ -3,6 +3,7 @@ import type { Command } from "../document.ts";
 import { checkRoute } from "../file/check-routes.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { confirmGuesses } from "../guesses.ts";
+import { journeysFrom } from "../queries.ts";
 import { type RouteCall, withListedCalls } from "../route.ts";
 import { applyIfValid, checkRecord, put, recordPath, rejectUnknownId } from "./command-result.ts";
 
@@ -20,8 +21,10 @@ export const setRouteCalls: Command<{
   const checked = checkRecord(journeySchema, journey, path, errors);
   checkRoute(checked?.route ?? [], [...path, "route"], design, errors);
   // Inference could otherwise drop or merge the journeys that it split from one rate.
+  // With rates per service, the two totals are only what those leave, so they stay guesses.
+  const keepsMix = journeysFrom(design, journey.source).some(({ serviceRates }) => serviceRates !== undefined);
   const confirmed = [...put(design.journeys, checked ?? journey).values()]
     .filter(({ source }) => source === journey.source)
-    .map((sibling) => confirmGuesses(sibling, Object.keys(sibling.guessed ?? {})));
+    .map((sibling) => (keepsMix ? sibling : confirmGuesses(sibling, Object.keys(sibling.guessed ?? {}))));
   return applyIfValid(errors, () => ({ ...design, journeys: confirmed.reduce(put, design.journeys) }));
 };
