@@ -35,7 +35,7 @@ export interface JourneyRate {
   readonly cell: ServiceCell | null;
 }
 
-/** Returns the highlighted journey's rates by edge ID. The client's card already shows the rate into its routers. */
+/** Returns the highlighted journey's rates by edge ID. The client's card already shows the rate into its only router. */
 export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRate> {
   const ui = uiStore(session);
   const { design, report, load } = session.getState();
@@ -52,7 +52,8 @@ export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRat
     const [edge, entry] = [design.edges.get(id), entries.get(id)];
     if (edge === undefined || !path.edgeIds.has(id)) continue;
     const isSet = hasSetRate(design, edge);
-    if (entry !== undefined && forwardsRequests(design, entry.target) && !isSet) continue;
+    const isOnlyPath = routableEdges(design, edge.source).length === 1;
+    if (entry !== undefined && forwardsRequests(design, entry.target) && isOnlyPath && !isSet) continue;
     const hasOwnRate = "ratePerSecond" in userSettings(edge);
     const cell = entry === undefined || hasOwnRate ? null : cellAt(design, journey, journeyId, edge.target);
     const count = setCountOf(edge, journey);
