@@ -49,6 +49,7 @@ const Line = memo(function Line({ line, isSelected }: { readonly line: TrafficLi
       <th scope="row">
         <button
           type="button"
+          className={styles["name"]}
           aria-expanded={isSelected}
           disabled={worstId === null}
           translate="no"

@@ -1,5 +1,5 @@
 import { type UnzipFileInfo, unzipSync } from "fflate";
-import { type Design, type Problem } from "#src/core/design/document.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
 import { extractImagesFromText, findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";

@@ -14,7 +14,7 @@ import {
 import type { PatternTable } from "../../import/collections.ts";
 import { matchRow } from "../../import/collections.ts";
 import { ReadError } from "../../import/read-error.ts";
-import { type ShapeKind, type TypeClues } from "../../import/weigh-clues.ts";
+import type { ShapeKind, TypeClues } from "../../import/weigh-clues.ts";
 import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
 import { parseLabelLines } from "./label.ts";
 import { maxNameLength, readProducts, splitName } from "./split-name.ts";
