@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { waitForBackgroundResults } from "../bench/support/background-results.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { answer, openSection, openTab } from "./support/analysis-pane.ts";
+import { answer, journeyRow, openSection, openTab } from "./support/analysis-pane.ts";
 import { addComponent, boxOf, connections, coveredComponents, openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, dropFile, loadSlider, numberIn, openHome, runCommand, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -141,6 +141,7 @@ test("editing an overloaded design starts no worker and computes no hidden chart
   await openHome(page);
   await dropFile(page, "fediverse-server.line.txt", readFileSync(file));
   await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
+  await journeyRow(page, "Puma").click();
   await waitForBackgroundResults(page);
   const workerCount = await count("worker");
   expect(workerCount).toBeGreaterThan(1);

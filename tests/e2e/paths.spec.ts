@@ -42,15 +42,17 @@ test("journeys get traced paths, and then new connections", async ({ page }) => 
   await expect(journeyRow(page, "Browse")).toBeVisible({ timeout: 30_000 });
 
   await test.step("one component sets a journey's service, by keyboard", async () => {
-    for (const [journey, service, rate] of services) {
+    for (const [journey, service] of services) {
       const section = await openJourney(page, journey);
       await section.getByRole("button", { name: "Trace path" }).press("Enter");
       await expect(page.getByRole("region", { name: "Trace path" })).toBeVisible();
       await componentNode(page, service).press("Space");
       await page.keyboard.press("Enter");
-      await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));
+      await expect(page.getByRole("region", { name: "Trace path" })).toBeHidden();
     }
     await page.getByRole("button", { name: "Deselect journey" }).click();
+    for (const [, service, rate] of services)
+      await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));
     await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
     await expect(connection(page, "API gateway to Search service")).toHaveAccessibleName(/not in any journey/);
   });

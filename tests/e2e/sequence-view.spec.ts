@@ -38,7 +38,7 @@ test("edits calls by keyboard, with undo", async ({ page }) => {
   await openCheckout(page);
 
   await test.step("makes two calls parallel and undoes it by keyboard", async () => {
-    await press(page, "Tab", "Shift+S");
+    await press(page, "Shift+S");
     await expect(call(page, /^Step 1\b/)).toBeFocused();
     const before = await meanMs(page);
     const index = await call(page, payment).evaluate((row) => [...(row.parentElement?.children ?? [])].indexOf(row));

@@ -76,7 +76,8 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
   await page.keyboard.type("99");
   const accepted = ticketing.replace("4k/s", "4k/s 99% reads").replace("(redis)", "(Redis)");
   await expectText(page, accepted);
-  await expect(page.getByRole("complementary", { name: "Analysis" })).toContainText("3,960");
+  // Two services share the 3,960 reads.
+  await expect(page.getByRole("textbox", { name: "Rate of Booking: reads (guessed)" })).toHaveValue("1,980");
 
   await renameOnCanvas(page, "Booking", "Checkout");
   const renamed = accepted.replaceAll("booking", "Checkout");

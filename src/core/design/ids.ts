@@ -71,13 +71,13 @@ const guestSuffixPattern = /\.g\d+(?!\w)/g;
  */
 export const rowId = (journeyId: string, serviceId: string): string => `${journeyId}/${serviceId}`;
 
-interface RowParts {
+interface ParsedRowId {
   readonly journeyId: string;
   /** Null if the ID is that of a whole journey. */
   readonly serviceId: string | null;
 }
 
-export function parseRowId(id: string): RowParts {
+export function parseRowId(id: string): ParsedRowId {
   const [journeyId = id, serviceId = null] = id.split("/");
   return { journeyId, serviceId };
 }

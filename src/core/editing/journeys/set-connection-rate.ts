@@ -12,7 +12,7 @@ import { onRow } from "../rates/row-to-journey.ts";
 import { listCalls } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
 
-/** A connection's traffic: calls a second at peak, a fraction of its caller's requests, or calls per request. */
+/** A connection's traffic: calls per second at peak, a fraction of its caller's requests, or calls per request. */
 export type ConnectionRate = { readonly perSecond: number } | PerRequest;
 
 type PerRequest = { readonly fraction: number } | { readonly calls: number };

@@ -36,8 +36,8 @@ export const setCellRate: Command<CellRate> = (design, { source, serviceId, oper
   const isOwnJourney = cell.journey !== null && cell.journey !== general;
   const isOnlyService = !handlersOf(design, source).hasChoice;
   const isShared = general !== undefined && (!isOnlyService || journeysSharingTotal(design, general).length > 1);
-  const isPart = isShared && !isOwnJourney && baseSharesOf(design, general).has(service);
-  if (isPart) return setPart(design, general, service, cell, rate);
+  const isServiceRate = isShared && !isOwnJourney && baseSharesOf(design, general).has(service);
+  if (isServiceRate) return setServiceRate(design, general, service, cell, rate);
   if (rate === null) return succeed(design);
   // A write journey without traffic would still change which calls are guessed to be for writes only.
   if (rate === 0 && general === undefined && !isOwnJourney) return succeed(withConfirmedMix(design, source));
@@ -55,7 +55,7 @@ export const setCellRate: Command<CellRate> = (design, { source, serviceId, oper
   return addServiceJourney(closed, { journey, name, service, similar });
 };
 
-function setPart(
+function setServiceRate(
   design: Design,
   journey: Journey,
   service: Handler,

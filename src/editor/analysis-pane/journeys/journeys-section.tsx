@@ -54,9 +54,9 @@ export function JourneysSection(): ReactElement {
   }
   const selected = lines.find((line) => selectedId !== null && idsIn(line).includes(selectedId));
   const busiest = lines.toSorted(descending(rateOf)).slice(0, maxLines);
-  const keptKeys = [...failingKeys, ...pinnedKeys];
+  const extraKeys = [...failingKeys, ...pinnedKeys];
   const shown = lines.filter(
-    (line) => isExpanded || line === selected || busiest.includes(line) || keptKeys.includes(line.key),
+    (line) => isExpanded || line === selected || busiest.includes(line) || extraKeys.includes(line.key),
   );
 
   function add(): void {

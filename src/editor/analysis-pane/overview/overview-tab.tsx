@@ -2,7 +2,6 @@ import { Suspense } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { JourneysSection } from "../journeys/journeys-section.tsx";
@@ -22,7 +21,6 @@ const TrafficNotices = lazyComponent(
 export function OverviewTab() {
   const { aboveOverview } = usePaneSlots();
   const hasResults = useSession(({ design }) => hasTraffic(design));
-  const openRowId = useSelectedRow();
   return (
     <TabBody>
       {aboveOverview}
@@ -33,12 +31,11 @@ export function OverviewTab() {
           <Suspense>
             <TrafficNotices level="warning" />
           </Suspense>
-          {openRowId === null && <QuestionsButton />}
-          {openRowId === null && <TopRisks />}
+          <QuestionsButton />
+          <TopRisks />
         </>
       ) : null}
       <JourneysSection />
-      {hasResults && openRowId !== null && <TopRisks rowId={openRowId} />}
       <ModelWarnings />
     </TabBody>
   );

@@ -4,6 +4,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { otherRisks } from "#src/core/risks/other-risks.ts";
+import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { showRisk } from "#src/editor/ui-store/pane-slices.ts";
@@ -16,8 +17,9 @@ const maxRows = 2;
 /** Two lines per row, in pixels, so that the journeys stay in place when the risks arrive. */
 const minHeight = 40 * maxRows;
 
-/** With `rowId`, lists only the risks of the components that this row of the journey table uses. */
-export function TopRisks({ rowId = null }: { readonly rowId?: string | null }): ReactElement {
+/** While a row of the journey table is open, lists only the risks of the components that it uses. */
+export function TopRisks(): ReactElement {
+  const rowId = useSelectedRow();
   const session = useSessionCommands();
   const design = useDesign();
   const headline = useHeadline();

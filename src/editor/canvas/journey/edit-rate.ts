@@ -83,7 +83,7 @@ export function applyRate(session: Session, edge: DesignEdge, text: string, own?
     return session.run(`Set the rate of ${connectionName(design, edge)}`, setConnectionRate, args);
   }
   const { cell, perSecond } = own;
-  // A CDN or a second copy of the service leaves this connection only part of the row's requests.
+  // A CDN or another copy of the service leaves this connection only part of the row's requests.
   const factor = perSecond > 0 ? cell.ratePerSecond / perSecond : 1;
   const ratePerSecond = "perSecond" in rate ? roundToDigits(rate.perSecond * factor, 9) : 0;
   const label = `Set the rate of ${journeyName(design, cell.id ?? journey.id)}`;
