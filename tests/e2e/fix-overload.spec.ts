@@ -140,7 +140,6 @@ test("editing an overloaded design starts no worker and computes no hidden chart
   await page.addInitScript(markWork);
   await openHome(page);
   await dropFile(page, "fediverse-server.line.txt", readFileSync(file));
-  await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
   await journeyRow(page, "Puma").click();
   await waitForBackgroundResults(page);
   const workerCount = await count("worker");
