@@ -14,6 +14,7 @@ import {
   type Question,
   type Test,
 } from "../questions/question.ts";
+import { dataFlowsOf } from "../questions/question-entities.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { defaultAdvice } from "./default-advice.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
@@ -48,11 +49,9 @@ function worksCondition(spec: Design, journey: string, data: readonly DataFlow[]
 }
 
 /** Returns the conditions that apply to every question. A sketch without retries gets no credit for safe ones. */
-function commonConditions(
-  { kind, roles, data = [] }: Question,
-  spec: Design,
-  analyzed: AnalyzedDesign | null,
-): readonly Condition[] {
+function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDesign | null): readonly Condition[] {
+  const { kind, roles } = question;
+  const data = dataFlowsOf(question);
   const isSketch = roles !== undefined;
   const hasRetries = analyzed?.analysis.compiled.resolved.edges.some(({ retries }) => retries > 0) === true;
   const ids = [...spec.journeys.keys()];

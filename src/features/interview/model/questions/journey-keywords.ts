@@ -2,6 +2,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { mapJourneys } from "./map-design.ts";
 import type { Question, SharedRoleId, Test } from "./question.ts";
+import { dataFlowsOf } from "./question-entities.ts";
 
 /** The component types that only some journeys use. Any journey can use a database or a service. */
 const kindsByRole: Readonly<Partial<Record<SharedRoleId, readonly string[]>>> = {
@@ -28,7 +29,7 @@ export function sharedRolesIn({ roles = [] }: Question, parts: readonly string[]
 }
 
 function keywordsOf(question: Question, { id: journey, operation }: Journey): readonly string[] {
-  const { data = [] } = question;
+  const data = dataFlowsOf(question);
   const { hints = [], isPublic = false } = question.paths?.[journey] ?? {};
   const roles = (question.roles ?? []).filter(({ journeys }) => journeys?.includes(journey));
   const tests = question.expects

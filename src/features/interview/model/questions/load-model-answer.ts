@@ -1,6 +1,7 @@
 import type { ModelAnswer } from "./model-answer.ts";
 import type { Question } from "./question.ts";
 import { loadQuestion } from "./question-catalog.ts";
+import { withEntityFields } from "./question-entities.ts";
 import { readQuestion } from "./read-question.ts";
 
 const files = import.meta.glob<ModelAnswer>("./answers/*.answer.json", { import: "default" });
@@ -14,5 +15,5 @@ export async function loadModelAnswer(id: string): Promise<ModelAnswer | undefin
 export async function fetchQuestion(id: string): Promise<Question | null> {
   const parsed = readQuestion((await loadQuestion(id).catch(() => null)) ?? "");
   const answer = await loadModelAnswer(id).catch(() => null);
-  return parsed.ok && answer !== null ? { ...parsed.value, ...(answer && { answer }) } : null;
+  return parsed.ok && answer !== null ? withEntityFields({ ...parsed.value, ...(answer && { answer }) }) : null;
 }

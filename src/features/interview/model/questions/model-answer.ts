@@ -54,7 +54,8 @@ export const modelAnswerSchema = recordOf({
   functional: listOf(recordOf({ text: longText, journey: idSchema }), maxItems),
   nonGoals: texts,
   nonFunctional: texts,
-  entities: listOf(recordOf({ name: label, key: label, fields: texts, store: longText }), maxItems),
+  /** Defaults to the question's entities. */
+  entities: optional(listOf(recordOf({ name: label, key: label, fields: texts, store: longText }), maxItems)),
   entityChecklist: texts,
   api: listOf(
     recordOf({ method: choice(methods), path: label, journey: idSchema, entity: optional(label), summary: longText }),

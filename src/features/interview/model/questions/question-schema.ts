@@ -14,6 +14,7 @@ import {
   recordOf,
 } from "#src/core/design/schema-builders.ts";
 import { curveballSchema } from "./curveball-schema.ts";
+import { entitySchema } from "./entity-schema.ts";
 import { modelAnswerSchema } from "./model-answer.ts";
 import {
   dimensions,
@@ -110,6 +111,8 @@ export const questionSchema = recordOf({
   ),
   /** If present, even if empty, a design is evaluated as a sketch. Otherwise, it's evaluated as drawn. */
   roles: optional(listOf(role, maxItems)),
+  entities: optional(listOf(entitySchema, maxItems)),
+  /** The format of earlier releases, which is used only if `entities` is absent. */
   data: optional(listOf(dataFlow, maxItems)),
   /** Hints for route inference, by journey ID. A CDN can serve a public journey. */
   paths: optional(v.record(idSchema, recordOf({ hints, isPublic: optional(flag) }), "an object")),

@@ -1,5 +1,6 @@
 import type { DesignNode, Journey, Requirements } from "#src/core/design/document.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
+import type { entitySchema } from "./entity-schema.ts";
 import type { dataFlow, questionSchema } from "./question-schema.ts";
 import type { simpleTests } from "./test-schema.ts";
 
@@ -103,6 +104,7 @@ export type SharedRoleId = (typeof sharedRoleIds)[number];
 
 export type Question = Parsed<typeof questionSchema>;
 export type Role = NonNullable<Question["roles"]>[number];
+export type QuestionEntity = Parsed<typeof entitySchema>;
 export type DataFlow = Parsed<typeof dataFlow>;
 export type Effect = NonNullable<Curveball["effects"]>[number];
 export type Condition = Question["expects"][number];

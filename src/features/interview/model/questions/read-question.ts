@@ -16,6 +16,7 @@ import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { openSketch, promptQuestion } from "./prompt-question.ts";
 import { type Question, sharedRoleIds } from "./question.ts";
+import { withEntityFields } from "./question-entities.ts";
 import { questionSchema } from "./question-schema.ts";
 
 type Report = (path: Path, message: string, expected: string) => void;
@@ -27,10 +28,12 @@ export function readQuestion(text: string): Result<Question, readonly Problem[]>
   const parsed = parseJsonText(text);
   if (!parsed.ok) return parsed;
   const errors = new ValidationErrorList();
-  const question = checkShape(questionSchema, withDefaults(parsed.value.value), [], errors);
+  const shaped = checkShape(questionSchema, withDefaults(parsed.value.value), [], errors);
+  const question = shaped && withEntityFields(shaped);
   const report: Report = (path, message, expected) => errors.add({ code: "bad-value", path, message, expected });
   if (question !== null) {
     validateContent(question, report);
+    validateEntities(question, report);
     validateModelAnswer(question, (path, ...problem) => report(["answer", ...path], ...problem));
   }
   const validationErrors = [...(question === null ? [] : validateQuestionSpec(question)), ...errors.all];
@@ -67,6 +70,20 @@ function validateContent(question: Question, report: Report): void {
   }
 }
 
+function validateEntities({ board, entities = [] }: Question, report: Report): void {
+  for (const [index, entity] of entities.entries()) {
+    const { id, from } = entity;
+    if (entities.findIndex((other) => other.id === id) < index)
+      report(["entities", index, "id"], `Two entities have the ID ${quote(id)}.`, "a unique ID");
+    if (from !== undefined && (from === id || !idsOf(entities).includes(from)))
+      report(["entities", index, "from"], `No other entity has the ID ${quote(from)}.`, "the ID of another entity");
+    for (const key of ["writtenBy", "readBy"] as const)
+      for (const [position, journey] of (entity[key] ?? []).entries())
+        if ("journeys" in board && !idsOf(board.journeys).includes(journey))
+          report(["entities", index, key, position], `The journey ${quote(journey)} doesn't exist.`, journeyRule);
+  }
+}
+
 /**
  * Returns the errors that would prevent the question's design from opening, such as unknown component types or journeys
  * without a source.
@@ -97,7 +114,7 @@ function validateModelAnswer({ answer, board, curveBalls, copyOf }: Question, re
         report([key], `Nothing covers the journey ${quote(id)}.`, "an entry for every journey");
   }
   for (const key of ["nonFunctional", "entities"] as const)
-    if (answer[key].length === 0) report([key], `"${key}" is empty.`, "at least one entry");
+    if (!answer[key]?.length) report([key], `"${key}" is empty.`, "at least one entry");
   for (const [index, { method, journey, entity }] of answer.api.entries()) {
     if (method === "GET" && journeys.get(journey)?.operation === "write")
       report(
@@ -105,7 +122,7 @@ function validateModelAnswer({ answer, board, curveBalls, copyOf }: Question, re
         `The journey ${quote(journey)} is a write, so it can't use GET.`,
         "another method",
       );
-    if (entity !== undefined && !answer.entities.some(({ name }) => name === entity))
+    if (entity !== undefined && !answer.entities?.some(({ name }) => name === entity))
       report(["api", index, "entity"], `The entity ${quote(entity)} doesn't exist.`, "the name of one of the entities");
   }
   for (const [index, { id, curveball, answer: paragraphs }] of answer.deepDives.entries()) {

@@ -1,0 +1,102 @@
+import type { ModelAnswer } from "./model-answer.ts";
+import type { DataFlow, Question, QuestionEntity, Role, SharedRoleId } from "./question.ts";
+
+export const durableStores: readonly SharedRoleId[] = [
+  "database",
+  "blob-store",
+  "analytics-store",
+  "search-index",
+  "coordinator",
+];
+
+/** Returns the entities that a diagram is checked for. Earlier releases' questions describe them in `data`. */
+export function entitiesOf(question: Question): readonly QuestionEntity[] {
+  const entities = question.entities ?? (question.data ?? []).map((flow) => flowToEntity(flow, question));
+  return entities.filter(({ writtenBy = [], readBy = [] }) => writtenBy.length + readBy.length > 0);
+}
+
+/** Returns an entity, followed by those that it's derived from. */
+export function lineageOf(entity: QuestionEntity, { entities = [] }: Question): readonly QuestionEntity[] {
+  const lineage = new Set([entity]);
+  for (const { from } of lineage) {
+    const origin = entities.find(({ id }) => id === from);
+    if (origin !== undefined) lineage.add(origin);
+  }
+  return [...lineage];
+}
+
+/** Returns the journeys that write an entity, or the one that it's derived from. */
+export function writersOf(entity: QuestionEntity, question: Question): readonly string[] {
+  return [...new Set(lineageOf(entity, question).flatMap(({ writtenBy = [] }) => writtenBy))];
+}
+
+export function isMemoryEnough({ stores = durableStores, namedStores = [] }: QuestionEntity): boolean {
+  return [...stores, ...namedStores].includes("cache");
+}
+
+function flowToEntity(flow: DataFlow, { roles = [] }: Question): QuestionEntity {
+  const { id, name, producedBy, neededBy, via, isTransient } = flow;
+  const role = roles.find((each) => each.id === flow.role);
+  const types = role?.types ?? (flow.role === undefined ? durableStores : [flow.role as SharedRoleId]);
+  return {
+    id,
+    name,
+    plural: name,
+    writtenBy: producedBy,
+    readBy: neededBy,
+    stores: isTransient ? [...types, "cache", "queue", "service"] : types,
+    ...(via && { via }),
+    ...(role && { role: role.id, namedStores: role.namedTypes ?? [], hints: role.hints ?? [] }),
+  };
+}
+
+/** Adds what follows from the entities: the roles of their stores, and the model answer's table. */
+export function withEntityFields(question: Question): Question {
+  const { entities, roles, answer } = question;
+  if (entities === undefined) return question;
+  const added = new Map<string, Role>();
+  for (const entity of entities) {
+    const id = entity.role;
+    if (id !== undefined && !added.has(id) && !roles?.some((role) => role.id === id))
+      added.set(id, storeRole(id, entity, question));
+  }
+  const needsTable = answer !== undefined && answer.entities === undefined;
+  return {
+    ...question,
+    ...(roles && { roles: [...added.values(), ...roles] }),
+    ...(needsTable && { answer: { ...answer, entities: entityTable(entities) } }),
+  };
+}
+
+function storeRole(id: string, entity: QuestionEntity, question: Question): Role {
+  const { stores = durableStores, namedStores, hints, writtenBy = [], readBy = [] } = entity;
+  const journeys = [...new Set([...writtenBy, ...readBy])];
+  return {
+    id,
+    name: id.replaceAll("-", " "),
+    types: stores,
+    ...(namedStores && { namedTypes: namedStores }),
+    ...(hints && { hints }),
+    journeys: journeys.length > 0 ? journeys : writersOf(entity, question),
+  };
+}
+
+function entityTable(entities: readonly QuestionEntity[]): NonNullable<ModelAnswer["entities"]> {
+  return entities.flatMap(({ name, key, fields = [], store = "" }) =>
+    key === undefined ? [] : { name, key, fields, store },
+  );
+}
+
+/** Describes the entities in the released `data` format, for the readers of a question's JSON. */
+export function dataFlowsOf(question: Question): readonly DataFlow[] {
+  if (question.entities === undefined) return question.data ?? [];
+  return entitiesOf(question).map((entity) => ({
+    id: entity.id,
+    name: entity.plural,
+    producedBy: writersOf(entity, question),
+    neededBy: entity.readBy ?? [],
+    ...(entity.role !== undefined && { role: entity.role }),
+    ...(entity.via && { via: entity.via }),
+    ...(isMemoryEnough(entity) && { isTransient: true }),
+  }));
+}
