@@ -12,6 +12,7 @@ import { confirmationsOf } from "./confirmations.ts";
 import { evaluationHeadline } from "./evaluate-design.ts";
 import { findUnconnectedJourney } from "./evaluate-test.ts";
 import { isJourneyConnected } from "./node-queries.ts";
+import { findFairRisks, type Gap } from "./rank-gaps.ts";
 import type { SketchReading } from "./sketch-reading.ts";
 
 export interface ConditionHistory extends EvaluatedCondition {
@@ -34,6 +35,7 @@ export interface RecordingAnalysis extends SketchReading {
   readonly isAttempted: boolean;
   /** The pass/fail checks for every seniority level. */
   readonly conditions: readonly ConditionHistory[];
+  readonly risks: readonly Gap[];
   /**
    * The highest load that the design could handle at each time, as a multiple of the required load. It's null while a
    * journey isn't connected or there's no limit.
@@ -76,6 +78,7 @@ export function analyzeRecording(
       const result = evaluateCondition(condition, last);
       return { ...condition, result, sinceMs: result.holds === true ? (snapshotTimes[0] ?? 0) : null };
     }),
+    risks: findFairRisks(last, question),
     loadLimits: [],
   };
   for (const [index, atMs] of snapshotTimes.entries()) {

@@ -11,6 +11,7 @@ import { conditionsOf, type EvaluatedCondition, evaluateCondition } from "./cond
 import { type ActiveCurveball, evaluateRecovery } from "./evaluate-recovery.ts";
 import { type CheckResult, findUnconnectedJourney } from "./evaluate-test.ts";
 import { findOverloadedNode } from "./overloaded-nodes.ts";
+import { findFairRisks, type Gap } from "./rank-gaps.ts";
 import type { SketchReading } from "./sketch-reading.ts";
 
 export interface EvaluationRequest extends AnalysisRequest {
@@ -27,6 +28,7 @@ export interface Evaluation extends SketchReading {
   readonly sizedDesign?: Design | undefined;
   /** The pass/fail checks for every seniority level. */
   readonly conditions: readonly EvaluatedCondition[];
+  readonly risks: readonly Gap[];
   /** Whether the design survives the active curveball. */
   readonly curveball?: CheckResult & { readonly id: string };
 }
@@ -44,6 +46,7 @@ export function evaluateDesign(request: EvaluationRequest): Evaluation {
         result: evaluateCondition(condition, analyzed),
       }),
     ),
+    risks: findFairRisks(analyzed, question),
     ...(activeCurveball && {
       curveball: { ...evaluateRecovery(request, activeCurveball), id: activeCurveball.curveball.id },
     }),

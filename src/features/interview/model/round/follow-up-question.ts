@@ -10,6 +10,9 @@ export type ExpectedAnswer = FollowUpQuestion["answer"];
 
 export const probeIdOf = ({ id }: FollowUpQuestion): string | undefined => id.split(" ")[0];
 
+/** True for a question about one of the diagram's gaps. */
+export const isGapQuestion = (question: FollowUpQuestion): boolean => probeIdOf(question) === "gap";
+
 export const preparedProbeId = "follow-up";
 
 /** Selected option indexes, a number, or free text. Null means "I don't know." */

@@ -1,0 +1,91 @@
+import type { Risk } from "#src/core/results/risk.ts";
+import { significantRisks } from "#src/core/risks/open-risks.ts";
+import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { appliesAtLevel, type Level, levels, type Question } from "../questions/question.ts";
+import type { AnalyzedDesign } from "./analyzed-design.ts";
+import type { EvaluatedCondition } from "./conditions.ts";
+import { flawRules } from "./sketch/find-flaws.ts";
+
+/** An unmet requirement or a risk of a diagram. */
+export interface Gap {
+  /** `condition ID`, as in hints and review items, or `risk RULE`. */
+  readonly id: string;
+  /** The problem, without a trailing period. */
+  readonly title: string;
+  readonly advice: string;
+  /** The IDs of the nodes and journeys that it's about. */
+  readonly at: readonly string[];
+  /** Equal for gaps that one change fixes. */
+  readonly cause: string;
+  /** Set for an unmet requirement. */
+  readonly condition?: EvaluatedCondition;
+  /** Set for a risk. */
+  readonly impact?: string;
+}
+
+export interface DiagramFindings {
+  readonly conditions: readonly EvaluatedCondition[];
+  /** Worst first. */
+  readonly risks: readonly Gap[];
+}
+
+/**
+ * These risks follow from the boxes, arrows, and labels alone. The conditions already cover overloads and single points
+ * of failure, and the other rules depend on sizes and settings that a candidate never chose.
+ */
+const fairRules: ReadonlySet<string> = new Set([
+  "structure.blocking-notification",
+  "structure.dependency-cycle",
+  "structure.dual-write",
+  "structure.duplicate-charge",
+  "structure.failover-data-loss",
+  "structure.no-degradation",
+  "structure.partial-write",
+  "structure.repeated-side-effect",
+]);
+
+/** A repair question supplies the design, so its other risks aren't the candidate's. */
+export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Question): readonly Gap[] {
+  if (analyzed === null || kind === "repair") return [];
+  const risks = significantRisks(analyzed.report.risks).filter(
+    ({ rule, assumption }) => fairRules.has(rule) && assumption === undefined,
+  );
+  return firstOfEach(risks, ({ rule }) => rule).map((risk) => ({
+    id: `risk ${risk.rule}`,
+    title: risk.title,
+    impact: risk.impact,
+    advice: risk.prevention,
+    at: unique(risk.nodes),
+    cause: causeOf(risk),
+  }));
+}
+
+/** Names the cause as a condition does, so that one problem isn't raised twice. */
+function causeOf({ rule, category, nodes, cause = nodes[0] }: Risk): string {
+  if (rule === "structure.dual-write") return flawRules.severalDatabases;
+  return category === "failure" || category === "recovery" ? `outage ${cause}` : rule;
+}
+
+/** Lower is worse: a journey that doesn't work, a major flaw, each level's requirements, and then risks. */
+export function gapTier({ condition }: Pick<Gap, "condition">): number {
+  if (condition === undefined) return levels.length;
+  if (condition.id.startsWith("common answered-")) return -2;
+  return condition.result.capsLevel ? -1 : levels.indexOf(condition.from);
+}
+
+/** Returns a diagram's gaps at this level, worst first, with one for each root cause. */
+export function rankGaps({ conditions, risks }: DiagramFindings, level: Level): readonly Gap[] {
+  const unmet = conditions.filter(({ from, result }) => result.holds === false && appliesAtLevel(from, level));
+  const gaps = [...unmet.map(conditionGap), ...risks].sort(ascending(gapTier));
+  return firstOfEach(gaps, ({ cause }) => cause);
+}
+
+export function conditionGap(condition: EvaluatedCondition): Gap {
+  const id = `condition ${condition.id}`;
+  const { found, advice = "", at, cause = id } = condition.result;
+  return { id, title: found, advice, at, cause, condition };
+}
+
+function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
+  return [...groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
+}
