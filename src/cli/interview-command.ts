@@ -12,8 +12,7 @@ import { designToQuestion } from "#src/features/interview/model/goals/design-to-
 import { flattenTest } from "#src/features/interview/model/questions/journey-keywords.ts";
 import { hasOwnJourneys, type Level, type Question } from "#src/features/interview/model/questions/question.ts";
 import { loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
-import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
-import { withFeatureJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
+import { withPromptJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import { listQuestions } from "./list-questions.ts";
@@ -74,11 +73,7 @@ async function evaluateDesign(
 ): Promise<boolean> {
   const typed = await readDesign(file);
   const given = await loadSpec(question);
-  const spec = !hasOwnJourneys(question)
-    ? given
-    : hasTraffic(typed)
-      ? typed
-      : withFeatureJourneys(given, roundOf([]), []);
+  const spec = !hasOwnJourneys(question) ? given : hasTraffic(typed) ? typed : withPromptJourneys(given);
   const design = adoptJourneys(typed, spec);
   const analyzed = analyzeRequest({ design, question, spec });
   // This throws with the errors that prevent the analysis, if there are any.
@@ -107,7 +102,7 @@ async function evaluateDesign(
       const first = results.slice(0, index).find(({ result }) => cause !== undefined && result.cause === cause);
       const details = first
         ? [`Same cause as above: ${first.result.found}.`]
-        : [`${found}.`, advice, capsLevel && "This caps the level at junior."];
+        : [`${found}.`, advice, capsLevel && "This is a major flaw."];
       return formatVerdictLine(holds, joinNonEmpty([`${says}.`, ...details], " "));
     });
     print([...assumed, ...verdicts].join("\n"));

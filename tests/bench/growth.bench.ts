@@ -6,9 +6,7 @@ import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { promptQuestion } from "#src/features/interview/model/questions/prompt-question.ts";
-import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
-import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
-import { unansweredJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
+import { guessTraffic } from "#src/features/interview/model/steps/own-journeys.ts";
 import { decompress } from "#src/io/png-design.ts";
 import { compareCosts } from "./support/ratios.ts";
 
@@ -44,7 +42,6 @@ test("routing time grows less than quadratically with diagram size", () =>
   }));
 
 test("the time to read a repetitive interview prompt grows less than quadratically", async () => {
-  const blank = await loadInitialDesign(promptQuestion("Lockers", "Design parcel lockers."));
   const fill = (unit: string, length: number) => unit.repeat(length / unit.length);
   const units = ["1", "1,", "1 a ", " ", "each ", "p1", "latency ", "design to ", "9 9% uptime ", "1 daily "];
   const sentences = units.map((unit) => `each ${fill(unit, 240)}. `);
@@ -52,7 +49,7 @@ test("the time to read a repetitive interview prompt grows less than quadratical
     const rates = Array.from({ length: length / 50 }, (_, index) => `Vans send ${index} x${"y".repeat(index % 13)}/s`);
     const repeated = [...units, ...sentences, "5 a/s, "].map((unit) => fill(unit, length));
     const prompts = [...repeated, rates.join(". ")];
-    return () => prompts.map((prompt) => unansweredJourneys(blank, roundOf([]), [], prompt));
+    return () => prompts.map((prompt) => guessTraffic(promptQuestion("Lockers", prompt)));
   });
 });
 

@@ -1,32 +1,22 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { captureDownload, designName, dropFile, runCommandWhenAnalyzed, utilization } from "./support/editor.ts";
+import { dumpStorage } from "./support/dump-storage.ts";
 import {
-  button,
-  currentPhase,
-  finishInterview,
-  goToPhase,
-  pressButton,
-  quickAdd,
-  region,
-} from "./support/interview.ts";
+  captureDownload,
+  componentNode,
+  designName,
+  dropFile,
+  runCommandWhenAnalyzed,
+  utilization,
+} from "./support/editor.ts";
+import { button, currentPhase, finishInterview, goToPhase, pressButton, quickAdd } from "./support/interview.ts";
 import { openRecording, showView, waitForScores } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 120_000 });
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-const prompt = "Design a parking garage. Drivers reserve a spot.";
-
-async function listFeatures(page: Page, ...features: readonly string[]): Promise<void> {
-  await page.locator("[data-id=scope-requirements]").dblclick();
-  await expect(page.getByRole("textbox", { name: "Edit text" })).toBeFocused();
-  for (const feature of features) {
-    await page.keyboard.insertText(feature);
-    await page.keyboard.press("Enter");
-  }
-  await page.keyboard.press("Escape");
-}
+const prompt = "Design a parking garage. Drivers find 900 spots per second and reserve 864k spots per day.";
 
 async function copyForAiReview(page: Page): Promise<string> {
   await waitForScores(page);
@@ -36,58 +26,65 @@ async function copyForAiReview(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-test("an interviewer starts with their own prompt in four actions", async ({ page, context }) => {
-  await page.goto("/#/practice");
-  await pressButton(page, "Practice an interview");
-  await expect(button(page, "Interview someone")).toBeVisible();
+test("an interviewer sets a prompt's traffic, and draws before the second window opens", async ({ page, context }) => {
+  await page.goto("/#/practise/");
   await page.getByLabel("Your own prompt").fill(prompt);
+  await page.getByLabel("Rate of Drivers find spots (guessed)").fill("90k");
+  await expect(page.getByLabel("Rate of Reserve spots (guessed)")).toHaveValue("10");
+  await pressButton(page, "Reserve spots");
+  await page.getByLabel("Journey name").fill("Check in a car");
+  await expectAccessible(page, "the traffic table");
   await pressButton(page, "Interview someone");
   await pressButton(page, "Start as interviewer");
-  await expect(currentPhase(page)).toContainText("Scope");
+  await expect(button(page, /^Open the candidate/)).toBeVisible();
+  await page.keyboard.press("Escape");
   await expect(page.getByRole("banner").getByText("Mid", { exact: true })).toBeVisible();
+  await quickAdd(page, "Drivers -> lb");
+  await expect(button(page, "Paused")).toBeVisible();
 
+  await pressButton(page, "Invite");
   const opened = context.waitForEvent("page");
   await pressButton(page, /^Open the candidate/);
   const candidate = await opened;
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("tablist", { name: "Console" }).getByRole("tab").first()).toHaveText("Risks");
-  await listFeatures(candidate, "Drivers can find a spot", "Check in a car");
-  await candidate.getByLabel("Peak requests per second").fill("9k");
-  await expectAccessible(candidate, "a question about a journey");
-  await pressButton(candidate, "Reads");
-  await expect(region(page, "Conversation")).toContainText("Check in a car: does that read or write data?");
-  await pressButton(page, "Writes");
-  await candidate.getByLabel("Change an answer").selectOption({ label: "Find a spot" });
-  await candidate.getByLabel("Peak requests per second").fill("90k");
-  await pressButton(candidate, "Reads");
-  await quickAdd(candidate, "Users -> lb -> api -> postgres");
+  await expect(componentNode(candidate, "Load balancer")).toBeVisible({ timeout: 40_000 });
+  await expect(button(page, "Paused")).toBeHidden();
+  await quickAdd(candidate, "Load balancer -> api -> postgres");
+  await goToPhase(page, "Design");
   await expect.poll(() => utilization(page, "PostgreSQL")).toBeGreaterThan(100);
   await finishInterview(page);
   expect(await copyForAiReview(page)).toMatch(
-    /Parking garage.*journey Check in a car: from Users, writes.*PostgreSQL needs 3.6×/s,
+    /Parking garage.*journey Check in a car: from Drivers, writes.*PostgreSQL needs 3.6×/s,
   );
   await expect(page.getByText("Reference", { exact: true })).toHaveCount(0);
 });
 
-test("a remote candidate defines the journeys of a prompt", async ({ page, browser }) => {
+test("a remote candidate sees the early drawing, and gets the rates after Scope", async ({ page, browser }) => {
   await page.goto("/#/practise/");
   await page.getByLabel("Your own prompt").fill(prompt);
   await pressButton(page, "Interview someone");
   await page.getByLabel("Your name").fill("Interviewer");
   await button(page, "Start and invite by link").click();
   await expect(button(page, "Close room")).toBeVisible();
-  const candidate = await browser.newPage();
-  await candidate.goto(await page.getByLabel("Candidate link").inputValue());
+  const link = await page.getByLabel("Candidate link").inputValue();
   await page.keyboard.press("Escape");
+  await quickAdd(page, "Drivers -> lb");
+  await expect(componentNode(page, "Load balancer")).toBeVisible();
+  // Without its session storage, the tab is like a new one.
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
+  const candidate = await browser.newPage();
+  await candidate.goto(link);
   await candidate.getByLabel("Your name").fill("Candidate");
   await candidate.keyboard.press("Enter");
-  await listFeatures(candidate, "Find a spot");
-  await pressButton(candidate, "Reads");
+  await expect(componentNode(candidate, "Load balancer")).toBeVisible({ timeout: 40_000 });
+  expect(await dumpStorage(candidate)).not.toMatch(/ratePerSecond|at peak/);
   await goToPhase(page, "Design");
   await expect(currentPhase(candidate)).toContainText("Design");
-  await quickAdd(candidate, "Users -> lb -> api -> postgres");
+  await expect(componentNode(candidate, "Drivers")).toContainText("910");
+  await quickAdd(candidate, "Load balancer -> api -> postgres");
   await finishInterview(candidate);
-  expect(await copyForAiReview(page)).toContain('"Find a spot" requests succeed | Met');
+  expect(await copyForAiReview(page)).toContain('"Drivers find spots" requests succeed | Met');
   const level = candidate.getByRole("heading", { name: /^Level reached/ });
   await expect(level).toContainText("Not shared");
   await pressButton(page, "Share full question");

@@ -189,7 +189,7 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await Promise.all([candidate.context().close(), latecomer.context().close()]);
 });
 
-test("an interview room survives reloads, shares notes, and admits one candidate", async ({
+test("an interview room survives reloads, keeps each interviewer's notes private, and admits one candidate", async ({
   page: interviewer,
   browser,
   faults,
@@ -198,6 +198,8 @@ test("an interview room survives reloads, shares notes, and admits one candidate
   const candidate = await openInNewContext(browser, faults, link);
   await pressButton(candidate, "Join");
   await expect(interviewer.getByRole("dialog")).toContainText("The candidate is online.", longTimeout);
+  await interviewer.keyboard.press("Escape");
+  await writeNote(interviewer, "Rushes the estimates");
   const other = await openInNewContext(browser, faults, link);
   await pressButton(other, "Join");
   await expect(other.getByRole("alert").filter({ hasText: "This interview already has a candidate" })).toBeVisible();
@@ -207,10 +209,10 @@ test("an interview room survives reloads, shares notes, and admits one candidate
   await other.goto(colleagueLink);
   await pressButton(other, "Join");
   await writeNote(other, secret);
-  await expect.poll(() => dumpStorage(interviewer), longTimeout).toContain(secret);
   await goToPhase(other, "Design");
   await expect(currentPhase(candidate)).toContainText("Design");
-  expect(await readDecrypted(candidate)).not.toContain(secret);
+  for (const page of [candidate, other]) expect(await readDecrypted(page)).not.toMatch(/Sketches before|Rushes the/);
+  expect(await dumpStorage(interviewer)).not.toContain(secret);
 
   await interviewer.goto("/#/practice");
   await expect(interviewer.getByRole("link", { name: "Resume" })).toBeVisible();

@@ -8,6 +8,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
+import { awaitsCandidate } from "#src/features/interview/model/room/awaits-candidate.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { ConsolePane } from "#src/features/interview/ui/console/console-pane.tsx";
 import { useFailureMarks } from "#src/features/interview/ui/curveball/use-failure-marks.ts";
@@ -43,12 +44,6 @@ export function ConsoleScreen({ remote, boardId }: ConsoleScreenProps) {
   const isLed = useSyncExternalStore(log.store.subscribe, () => log.store.getState().round.isLed);
   const isWide = useMedia(sideBySideQuery);
   const hasRoom = useSyncExternalStore(remote.store.subscribe, () => remote.store.getState().membership !== null);
-  // True if the interview was just created in this console, so the candidate hasn't been invited yet.
-  const isNew =
-    recording.people.some(({ role }) => role === "interviewer") &&
-    recording.events.every(
-      ({ type, atMs }) => type === "lead" || type === "figures" || (type === "phase" && atMs === 0),
-    );
   useEffect(() => {
     const hostName = requestedRooms.get(recording.id);
     requestedRooms.delete(recording.id);
@@ -59,7 +54,7 @@ export function ConsoleScreen({ remote, boardId }: ConsoleScreenProps) {
   const invite = (
     <InviteButton
       settings={recording}
-      isInitiallyOpen={isNew}
+      isInitiallyOpen={!hasRoom && awaitsCandidate(recording)}
       hasRoom={hasRoom}
       room={<RoomSection remote={remote} onOpened={() => void deleteStarterDesign(boardId)} />}
     >

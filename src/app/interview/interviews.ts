@@ -11,6 +11,7 @@ import { planSteps } from "#src/features/interview/model/round/phases.ts";
 import { withScopeNotes } from "#src/features/interview/model/steps/scope-notes.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { type InterviewStorage, remoteDesignId, type StoredInterview } from "#src/features/interview/state/ports.ts";
+import { earlyEditsOf } from "#src/features/interview/storage/early-edits.ts";
 import { createInterviewStorage } from "#src/features/interview/storage/interview-storage.ts";
 import { roomMemberships } from "#src/features/interview/storage/room-memberships.ts";
 import { withUnsavedNotes } from "#src/features/interview/storage/unsaved-notes.ts";
@@ -66,6 +67,7 @@ export const removeInterview: InterviewStorage["remove"] = async (id) => {
   if (removed.ok) {
     roomMemberships.set(id, null);
     removeNoteDrafts(id);
+    earlyEditsOf(id).write(null);
   }
   callAll(interviewListeners);
   return removed;
@@ -125,6 +127,7 @@ async function prepareInterview(
   const initialEvents: readonly InterviewEventData[] = [
     { type: "phase", phase: from === undefined ? "ask" : "deepen" },
     ...(showsMetrics ? [{ type: "figures", shown: true } as const] : []),
+    ...(hasInterviewer ? [{ type: "pause" } as const] : []),
   ];
   const boardId = await addDesign(start);
   const recording: Recording = {

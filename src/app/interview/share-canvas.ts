@@ -6,11 +6,14 @@ import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { parseUnsettled } from "#src/features/collaboration/model/stored-rooms.ts";
+import type { PendingProposals } from "#src/features/collaboration/state/guest.ts";
 import { openBroadcastTransport } from "#src/features/collaboration/transport/broadcast-channel-transport.ts";
 import { collaborationSlice } from "#src/features/collaboration/ui/collaboration-slice.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
+import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { hostAsCandidate, joinAsInterviewer } from "#src/features/interview/state/shared-interview-design.ts";
+import { earlyEditsOf } from "#src/features/interview/storage/early-edits.ts";
 import { tabRoomStorage } from "../collaboration/tab-room-storage.ts";
 
 /**
@@ -20,16 +23,20 @@ import { tabRoomStorage } from "../collaboration/tab-room-storage.ts";
 export function shareCanvas(session: Session, remote: RemoteInterview): () => void {
   const isCandidate = remote.log.by === candidate;
   function share(): () => void {
-    const [id, { room }, { recording }] = [newId(), remote.store.getState(), remote.log.store.getState()];
+    const id = newId();
+    const { room, membership } = remote.store.getState();
+    const { recording } = remote.log.store.getState();
     const transport = room ?? openBroadcastTransport(recording.id, id);
     const name = findById(recording.people, remote.log.by)?.name;
-    const pendingEdits = tabRoomStorage(recording.id);
+    const pendingEdits = pendingEditsOf(recording.id);
+    // Edits reach other interviewers through the candidate, so only the host draws ahead.
+    const expected = membership?.role === "colleague" ? undefined : lastDesign(recording);
     const options = { session, transport, kinds, id };
     const { close, ...shared } = isCandidate
       ? hostAsCandidate({ ...options, name: name || "Candidate" })
       : joinAsInterviewer(
           { ...options, name: name || "Interviewer" },
-          { unsettled: parseUnsettled(pendingEdits.read()), persist: pendingEdits.write },
+          { expected, unsettled: pendingEdits.read(), persist: pendingEdits.write },
         );
     uiStore(session).set(collaborationSlice, {
       ...shared,
@@ -37,8 +44,7 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
       hidesWhenAlone: true,
       canHidePointer: !isCandidate,
     });
-    // Unsent edits survive a reload, but not a closed tab.
-    const warn = (event: Event) => parseUnsettled(pendingEdits.read()).proposals.length > 0 && event.preventDefault();
+    const warn = (event: Event) => pendingEdits.areAtRisk() && event.preventDefault();
     window.addEventListener("beforeunload", warn);
     return () => {
       window.removeEventListener("beforeunload", warn);
@@ -58,6 +64,20 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
     unsubscribe();
     stopFitting();
     stopSharing();
+  };
+}
+
+/** An interviewer's unsent edits survive a reload. Until the candidate has accepted one, they also outlive the tab. */
+function pendingEditsOf(interviewId: string) {
+  const inTab = tabRoomStorage(interviewId);
+  const early = earlyEditsOf(interviewId);
+  return {
+    read: (): PendingProposals => parseUnsettled(inTab.read() ?? early.read()),
+    write(pending: PendingProposals): void {
+      inTab.write(pending);
+      early.write(pending.settled === 0 && pending.proposals.length > 0 ? pending : null);
+    },
+    areAtRisk: (): boolean => parseUnsettled(inTab.read()).proposals.length > 0 && early.read() === null,
   };
 }
 

@@ -35,6 +35,9 @@ export const autoSizeRule = "auto-size";
 /** Marks a setting that an interview question states. It's never saved with the design. */
 export const factRule = "fact";
 
+/** Marks a rate that was read from an interview prompt. It's never saved with the design. */
+export const promptRule = "prompt";
+
 /** Names the size that the analysis chose for a node of a sized design: "t3.micro" or "0.5 vCPU with 4 GB". */
 export function assumedMachineOf({ guessed, settings = {} }: Guessable): string | null {
   if (guessed?.["machine"] === autoSizeRule) return String(settings["machine"]);

@@ -7,10 +7,10 @@ import { createTicket } from "#src/features/collaboration/transport/room-ticket.
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
-import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
+import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { readMessage } from "#src/features/interview/model/room/messages.ts";
-import type { InterviewEvent } from "#src/features/interview/model/round/events.ts";
+import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { requestToJoin } from "#src/features/interview/state/join-request.ts";
 import { interviewChannel } from "#src/features/interview/state/log-sync.ts";
@@ -129,9 +129,11 @@ it("three logs converge and are saved despite random disconnects, except for pri
   }
   for (const item of all) item.cut(false);
   await eventually(() => {
-    expect(eventsIn(host.log)).toHaveLength(2 + steps.filter(([, action]) => action === "add").length);
-    expect(eventsIn(sam.log)).toEqual(eventsIn(host.log));
-    expect(eventsIn(noor.log)).toEqual(removePrivateEvents(host.log.store.getState().recording).events);
+    const [shared, ...others] = all.map(({ log }) => eventsIn(log).filter((event) => !isPrivate(event)));
+    expect(others).toEqual([shared, shared]);
+    const notes = all.map(({ log }) => eventsIn(log).filter(isPrivate));
+    expect(notes).toEqual(all.map(({ log }, index) => notes[index]?.filter(({ by }) => by === log.by)));
+    expect([shared, ...notes].flat()).toHaveLength(2 + steps.filter(([, action]) => action === "add").length);
     for (const { stored, log } of all) expect(new Set(stored)).toEqual(new Set(eventsIn(log)));
   });
   expect(all.map(({ state }) => state().error)).toEqual([null, null, null]);
@@ -165,6 +167,19 @@ it("the candidate receives only the revealed parts of the question until the hos
   host.remote.shareFullQuestion();
   await eventually(() => expect(log.store.getState().recording.question).toEqual(question));
   expect(eventsIn(log)).toContainEqual(expect.objectContaining(rating));
+});
+
+it("nobody receives a note that's older than their arrival, even with the full question", async () => {
+  const { host, enter } = await startInterview();
+  host.log.add({ type: "note", id: "early", text: "Words", at: [], isPrivate: true });
+  const guests = [await enter("sam"), await enter(candidate)];
+  host.remote.shareFullQuestion();
+  host.log.add({ type: "end" });
+  for (const { log } of guests) {
+    await eventually(() => expect(eventsIn(log).at(-1)?.type).toBe("end"));
+    expect(eventsIn(log).filter(isPrivate)).toEqual([]);
+  }
+  expect(eventsIn(host.log).filter(isPrivate)).toHaveLength(1);
 });
 
 it("a candidate's typed questions go to the interviewer, whose reply discloses only one fact", async () => {

@@ -1,7 +1,7 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey, Table } from "#src/core/design/document.ts";
 import { settingsByJourney } from "#src/core/design/edge-settings.ts";
-import { confirmGuesses, isGuessed, singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
+import { confirmGuesses, isGuessed, promptRule, singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -64,7 +64,9 @@ export function findSingleRates(design: Design): {
   }
   const inRates = new Set(rates.flatMap(({ journey, writeJourney }) => [journey, writeJourney]));
   const confirmed = all.map((journey) =>
-    inRates.has(journey) ? journey : confirmGuesses(journey, ["operation", "ratePerSecond"]),
+    inRates.has(journey) || journey.guessed?.["ratePerSecond"] === promptRule
+      ? journey
+      : confirmGuesses(journey, ["operation", "ratePerSecond"]),
   );
   return { journeys: indexById(confirmed), rates };
 }

@@ -2,7 +2,7 @@ import { memo, type ReactElement } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { type Operation, operations, type TrafficLine } from "#src/core/paths/traffic-table.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import { JourneyRateField } from "#src/editor/shared/journeys/journey-fields.tsx";
+import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import styles from "./journeys.module.css";
@@ -13,12 +13,15 @@ interface TrafficTableProps {
   readonly source: string;
   readonly lines: readonly TrafficLine[];
   readonly selectedKey: string | null;
+  /** Set if there's no diagram to compute latencies for. The last column then has each journey's SLO. */
+  readonly editsSlos?: boolean;
 }
 
 /** Lists where one client's requests go, with their rates as fields. */
-export function TrafficTable({ source, lines, selectedKey }: TrafficTableProps): ReactElement {
+export function TrafficTable({ source, lines, selectedKey, editsSlos = false }: TrafficTableProps): ReactElement {
   const client = useSession(({ design }) => nodeName(design, source));
   const hasServices = lines.some(({ service }) => service !== null);
+  const latencyTitle = hasServices ? "Slowest p99" : "p99";
   return (
     <table className={styles["table"]} aria-label={`Traffic from ${client}`}>
       <thead>
@@ -29,21 +32,29 @@ export function TrafficTable({ source, lines, selectedKey }: TrafficTableProps):
           </th>
           <th scope="col">Reads/s</th>
           <th scope="col">Writes/s</th>
-          <th scope="col">{hasServices ? "Slowest p99" : "p99"}</th>
+          <th scope="col">{editsSlos ? "p99 SLO" : latencyTitle}</th>
         </tr>
       </thead>
       <tbody>
         {lines.map((line) => (
-          <Line key={line.key} line={line} isSelected={line.key === selectedKey} />
+          <Line key={line.key} line={line} isSelected={line.key === selectedKey} editsSlo={editsSlos} />
         ))}
       </tbody>
     </table>
   );
 }
 
-const Line = memo(function Line({ line, isSelected }: { readonly line: TrafficLine; readonly isSelected: boolean }) {
+interface LineProps {
+  readonly line: TrafficLine;
+  readonly isSelected: boolean;
+  readonly editsSlo: boolean;
+}
+
+const Line = memo(function Line({ line, isSelected, editsSlo }: LineProps) {
   const session = useSessionCommands();
   const worstId = useSession(({ headline }) => worstCellOf(headline, line));
+  const journey = (line.cells.read ?? line.cells.write)?.journey;
+  const latency = worstId === null ? null : <P99Cell id={worstId} />;
   return (
     <tr data-selected={isSelected || undefined}>
       <th scope="row">
@@ -63,7 +74,7 @@ const Line = memo(function Line({ line, isSelected }: { readonly line: TrafficLi
           <RateCell line={line} operation={operation} />
         </td>
       ))}
-      <td>{worstId === null ? null : <P99Cell id={worstId} />}</td>
+      <td>{editsSlo && journey ? <JourneySloField journey={journey} /> : latency}</td>
     </tr>
   );
 });

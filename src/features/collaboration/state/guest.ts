@@ -20,7 +20,7 @@ import { createSharedUndo, mergeChange } from "./merge-change.ts";
 import { otherMembersOf, syncChannel, type Transport } from "./transport.ts";
 
 export interface GuestState extends Roster {
-  /** The host's design with this guest's pending changes applied. Null until the first sync. */
+  /** The host's design with this guest's pending changes applied. Null until the first sync, unless one is expected. */
   readonly design: Design | null;
   readonly access: AccessLevel;
   readonly hostName: string;
@@ -53,6 +53,8 @@ export interface GuestOptions {
   readonly canHost: (member: RoomMember) => boolean;
   /** Returns the session's status message, which describes the guest's access. */
   readonly describeAccess: (state: GuestState) => string;
+  /** The design that the host is expected to have. If it's set, the guest can edit before the first sync. */
+  readonly expected?: Design | undefined;
   readonly unsettled?: PendingProposals;
   readonly persist?: (unsettled: PendingProposals) => void;
   readonly onRejected?: (number: number) => void;
@@ -200,6 +202,13 @@ export function startGuest(options: GuestOptions): Guest {
     }),
     store.subscribe(updateAccess),
   ];
+  if (options.expected !== undefined) {
+    confirmed = { hostId: "", epoch: "", revision: 0, design: options.expected };
+    // The host numbers its guests from 1, and its own IDs have no suffix.
+    session.enableCollaboration(createSharedUndo(kinds), guestIdSuffix(1));
+    showPendingChanges();
+    setState({ access: "draw" });
+  }
   for (const member of otherMembersOf(transport)) if (canHost(member)) sendHello(member.id);
 
   return {

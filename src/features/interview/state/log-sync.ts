@@ -10,22 +10,26 @@ type UpdateMessage = Extract<InterviewMessage, { type: "news" }>;
 /** Another participant, with the interview events that it reported having. */
 export interface Peer {
   readonly id: string;
-  /**
-   * True for interviewers. Only they receive private events, which are encrypted with a key that the candidate doesn't
-   * have.
-   */
+  /** True for interviewers. Their messages are encrypted with a key that the candidate doesn't have. */
   readonly isInner: boolean;
   readonly eventKeys: Set<string>;
 }
 
 export const interviewChannel = (room: EncryptedRoom) => room.channel("interview", readMessage);
 
-/** Implements log replication for both the host and its guests. */
-export function createLogSync(room: EncryptedRoom, log: InterviewLog, isWithheld = isPrivate) {
+/**
+ * Implements log replication for both the host and its guests. A private event never leaves its author's browser.
+ * @param isWithheld selects the other events that only interviewers receive
+ */
+export function createLogSync(
+  room: EncryptedRoom,
+  log: InterviewLog,
+  isWithheld: (event: InterviewEvent) => boolean = () => false,
+) {
   const channel = interviewChannel(room);
   const peers = new Map<string, Peer>();
   const visibleEvents = (isInner: boolean) =>
-    log.store.getState().recording.events.filter((event) => isInner || !isWithheld(event));
+    log.store.getState().recording.events.filter((event) => !isPrivate(event) && (isInner || !isWithheld(event)));
   const cleanups = [
     room.onMemberConnected(({ id }) => peers.delete(id)),
     room.onState((state) => {

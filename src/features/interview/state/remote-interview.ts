@@ -3,6 +3,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { EncryptedRoom, RelayError, RoomMember, RoomState } from "#src/editor/session/encrypted-room.ts";
 import type { Clock } from "#src/editor/session/ports.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
+import { awaitsCandidate } from "#src/features/interview/model/room/awaits-candidate.ts";
 import { removePlaceholders } from "#src/features/interview/model/room/disclosed-question.ts";
 import type { InterviewMessage } from "#src/features/interview/model/room/messages.ts";
 import { isPrivate } from "#src/features/interview/model/round/events.ts";
@@ -113,6 +114,10 @@ export function startRemoteInterview(
   const { membership } = store.getState();
   if (membership?.isClosed === false && clock.nowMs() - (membership.endedMs ?? Infinity) < rejoinWindowMs)
     connect(membership);
+  const { recording, round } = state();
+  const isWaiting = round.isPaused && round.endedAtMs === null && awaitsCandidate(recording);
+  // A candidate in a second window joins by opening it. In a room, the host starts the timer.
+  if (membership === null && log.by === candidate && isWaiting) log.add({ type: "resume" });
 
   return {
     store,

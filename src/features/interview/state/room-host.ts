@@ -24,7 +24,7 @@ export function hostRoom(
 ): RoomEndpoint {
   // Ratings decide the level, so the candidate gets them with the full question.
   const isWithheld = (event: InterviewEvent): boolean =>
-    isPrivate(event) || (event.type === "checked" && event.by !== candidate && !membership().isHandedOver);
+    event.type === "checked" && event.by !== candidate && !membership().isHandedOver;
   const { channel, peers, stops, ...sync } = createLogSync(room, log, isWithheld);
   const state = log.store.getState;
   const lastSentQuestion = new WeakMap<Peer, object>();
@@ -70,14 +70,13 @@ export function hostRoom(
     );
     log.amend({ people });
     if (!hadCandidate && round.isPaused) log.add({ type: "resume" });
-    return {
-      type: "welcome",
-      file: printRecording({
-        ...state().recording,
-        events: sync.visibleEvents(false),
-        question: questionForCandidate(),
-      }),
-    };
+    return welcome(false);
+  }
+
+  function welcome(isInner: boolean): InterviewMessage {
+    const { recording } = state();
+    const question = isInner ? recording.question : questionForCandidate();
+    return { type: "welcome", file: printRecording({ ...recording, question, events: sync.visibleEvents(isInner) }) };
   }
 
   function addPeer(to: string, isInner: boolean, token: string, keys: readonly string[]): void {
@@ -100,10 +99,7 @@ export function hostRoom(
     if (message.type === "knock") {
       const name = findById(recording.people, log.by)?.name ?? "";
       respond({ type: "invitation", name, minutes: recording.minutes });
-    } else if (message.type === "enter")
-      respond(
-        isInner ? { type: "welcome", file: printRecording(recording) } : admitCandidate(message.token, message.name),
-      );
+    } else if (message.type === "enter") respond(isInner ? welcome(true) : admitCandidate(message.token, message.name));
     else if (message.type === "has") addPeer(to, isInner, message.token, message.keys);
     else if (peers.get(to)?.isInner === isInner) {
       const canSend = (event: InterviewEvent) =>

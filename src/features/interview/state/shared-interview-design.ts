@@ -34,7 +34,7 @@ export function hostAsCandidate({ id, ...options }: SharedDesignOptions) {
  */
 export function joinAsInterviewer(
   { id, ...options }: SharedDesignOptions,
-  pendingEdits: Pick<GuestOptions, "unsettled" | "persist">,
+  pendingEdits: Pick<GuestOptions, "expected" | "unsettled" | "persist">,
 ) {
   const { session, transport } = options;
   const guest = startGuest({
@@ -45,7 +45,8 @@ export function joinAsInterviewer(
     describeAccess,
   });
   const presence = startPresence(session, transport, guest.store, true);
-  session.setFollowerEditable(describeAccess(guest.store.getState()), false);
+  const state = guest.store.getState();
+  session.setFollowerEditable(describeAccess(state), state.access === "draw");
   return {
     presence,
     close(): void {

@@ -135,9 +135,15 @@ export interface TemplateSubset {
   readonly keep?: readonly string[];
 }
 
-/** Returns true if the question has no journeys, so that the candidate defines them. */
+/** Returns true if the question has no journeys. They're set before the start, except in an older recording. */
 export const hasOwnJourneys = ({ board }: Question): boolean => "journeys" in board && board.journeys.length === 0;
+
+export const ownJourneyId = (index: number): string => `own-${index + 1}`;
+
+/** Returns true for a prompt whose journeys were set in the start dialog, or are still to be set. */
+export const isOwnPrompt = ({ board }: Question): boolean =>
+  "journeys" in board && board.journeys.every(({ id }, index) => id === ownJourneyId(index));
 
 /** Returns true if the interviewer withholds the conditions. A remote candidate's copy has no `copyOf`. */
 export const isCandidateCopy = (question: Question): boolean =>
-  question.copyOf !== undefined || (question.expects.length === 0 && !question.reference && !hasOwnJourneys(question));
+  question.copyOf !== undefined || (question.expects.length === 0 && !question.reference && !isOwnPrompt(question));

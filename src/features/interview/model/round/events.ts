@@ -17,5 +17,5 @@ export function eventsOf<Type extends InterviewEventData["type"]>(
   return events.filter((event): event is EventOf<Type> => event.type === type);
 }
 
-/** Returns true if only interviewers may see the event. */
+/** Returns true if the event stays in its author's browser, unless they export it. */
 export const isPrivate = (event: InterviewEvent): boolean => "isPrivate" in event && event.isPrivate;

@@ -8,7 +8,7 @@ import { eventsOf } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
 import { applyRequirementChanges, currentSpec } from "../round/requirement-changes.ts";
 import { topicTitles, withheldPlaceholder } from "../round/topics.ts";
-import { withFeatureJourneys } from "./own-journeys.ts";
+import { withPromptJourneys } from "./own-journeys.ts";
 import { usesForms, withScopeNotes } from "./scope-notes.ts";
 
 /**
@@ -78,7 +78,7 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
     }),
   );
   if (hasOwnJourneys(recording.question)) {
-    const apply = (design: Design) => withFeatureJourneys(design, round, recording.events, recording.question.asks);
+    const apply = (design: Design) => withPromptJourneys(design, recording.question.asks);
     if (!isInScope(round) || spec.edges.size > 0) all.push({ cause: "journeys", label: "Added the journeys", apply });
   } else if (!isInScope(round) && hasRates(spec)) {
     all.push({

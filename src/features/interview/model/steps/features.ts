@@ -15,7 +15,7 @@ const formEntries = ({ entries }: Round, prefix: string): readonly string[] =>
   [...entries].flatMap(([key, text]) => (key.replace(/\d+$/, "") === prefix && text.trim()) || []);
 
 /** Returns the requirements that say what users can do, including those from an earlier release's form. */
-export function listFeatures(design: Design, round: Round): readonly string[] {
+function listFeatures(design: Design, round: Round): readonly string[] {
   const lines = noteLines(design, "Requirements");
   const end = lines.findIndex((line) => otherSection.test(line));
   const features = lines.slice(0, end < 0 ? undefined : end).filter((line) => !nonFeature.test(line));

@@ -1,126 +1,133 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Design, Journey } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { drawOn } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
-import { promptQuestion } from "../questions/prompt-question.ts";
-import { loadInitialDesign } from "../questions/question-designs.ts";
+import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
+import { evaluateDesign } from "../evaluation/evaluate-design.ts";
+import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
+import { isCandidateCopy, isOwnPrompt, type Question } from "../questions/question.ts";
+import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
+import { readQuestion } from "../questions/read-question.ts";
+import { printRecording, type Recording } from "../recording/recording.ts";
+import { disclosedQuestion } from "../room/disclosed-question.ts";
+import type { InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { setFeatureJourney, unansweredJourneys, withFeatureJourneys } from "./own-journeys.ts";
+import { pendingDisclosures } from "./disclosures.ts";
+import { guessTraffic, setSender, withTraffic } from "./own-journeys.ts";
 
-const blank = await loadInitialDesign(promptQuestion("Lockers", "Design parcel lockers."));
-const round = roundOf([]);
-const names = ({ journeys }: Design) => [...journeys.values()].map(({ name }) => name);
-const notes = `Requirements
-- Courier deposits a parcel
-- Users should be able to find available lockers.
-- p99 under 200 ms
-Out of scope:
-- Returns
-Estimates
-Deposits: 864k/day * 3`;
+const questionOf = (prompt: string): Question => ({ ...promptQuestion("Own", prompt), ...openSketch });
+const withGuesses = (prompt: string): Question => withTraffic(questionOf(prompt), guessTraffic(questionOf(prompt)));
+const journeysIn = (prompt: string) => [...guessTraffic(questionOf(prompt)).journeys.values()];
+const sendersOf = (design: Design) => [...design.journeys.values()].map(({ source }) => nodeName(design, source));
 
-test("features become journeys at their estimated rates, but SLOs and non-goals don't", () => {
-  expect(unansweredJourneys(withText(blank, notes), round, [])).toMatchObject([
-    { name: "Courier deposits a parcel", operation: "write", ratePerSecond: 30 },
-    { name: "Find available lockers", operation: "read" },
+async function recordingOf(question: Question): Promise<Recording> {
+  return { ...(await startRecording()), question, start: await loadInitialDesign(question) };
+}
+
+const bikes =
+  "Design a city bike-share. We have 50,000 bikes. Each bike reports its location every 10 seconds. Riders search for nearby bikes 2,000 times per second and unlock 500k bikes per day. Unlocking must take under 1 s at p99, and a bike is never rented twice.";
+
+test("each rate in a prompt becomes one guessed row, from the subject of its sentence", () => {
+  const guessed = { ratePerSecond: "prompt" };
+  const latencyTargets = [{ percentile: 99, ms: 1000 }];
+  expect(journeysIn(bikes)).toMatchObject([
+    { name: "Bike reports its location", source: "bikes", operation: "write", ratePerSecond: 5000, guessed },
+    { name: "Riders search for nearby bikes", source: "riders", operation: "read", ratePerSecond: 2000, guessed },
+    { name: "Unlock bikes", source: "riders", operation: "write", ratePerSecond: 5.787, latencyTargets, guessed },
   ]);
 });
 
-test("a feature that the interviewer ruled out isn't added", () => {
-  const text = "“Find available lockers” isn't a request.";
-  const events = [{ type: "message", text, by: "interviewer", atMs: 0, seq: 1 }] as const;
-  expect(names(withFeatureJourneys(withText(blank, notes), round, events))).toEqual(["Courier deposits a parcel"]);
+test("the rows reach the services that are drawn for them", async () => {
+  const question = withGuesses(bikes);
+  const text = `Riders -> API gateway -> Search service, Rental service
+    Bikes -> MQTT broker -> Location worker -> Geo index (redis)
+    Search service -> Geo index
+    Rental service -> Rentals DB (postgres), Stripe`;
+  const design = drawOn(await loadInitialDesign(question), text);
+  const { paths } = evaluateDesign({ design, question, spec: await loadSpec(question) });
+  const names = ["Location worker", "Search service", "Rental service"];
+  const services = paths.map(({ nodes, laterNodes }) =>
+    [...nodes, ...laterNodes].map((id) => nodeName(design, id)).filter((name) => names.includes(name)),
+  );
+  expect(services).toEqual(names.map((name) => [name]));
 });
 
-test("a design without notes reads and writes, until a feature replaces that", () => {
-  const design = withText(withFeatureJourneys(blank, round, []), notes);
-  expect(names(design)).toEqual(["Read data", "Write data"]);
-  const [journey] = unansweredJourneys(design, round, []);
-  const answered = journey && setFeatureJourney(design, { journey, round });
-  expect(answered?.ok && names(answered.value)).toEqual(["Courier deposits a parcel"]);
+test("a remote candidate receives the rates only after Scope, or if the interviewer sends them", async () => {
+  const started = await recordingOf(withGuesses(bikes));
+  function receivedAfter(...events: readonly InterviewEventData[]): string {
+    const recording = appendSteps(started, ...events);
+    return printRecording({ ...recording, question: disclosedQuestion(recording, roundOf(recording.events)) });
+  }
+  expect(receivedAfter()).not.toMatch(/5,?000\b|5\.7|ratePerSecond|latencyTargets/);
+  expect(receivedAfter({ type: "topic", topic: "load" })).toMatch(/Bike reports its location: 5,000\sreq\/s at peak/);
+  expect(receivedAfter({ type: "phase", phase: "draw" })).toContain('"ratePerSecond":5000');
 });
 
-const liftNotes = "Requirements\n- Scan a pass at a gate\n- Buy a pass\n- Check lift wait times";
-const lifts = `Users -> API gateway -> Wait time service, Purchase service
-Lift gates 4000/s -> Scan service -> Pass DB
-Scan service -> kafka -> Wait time worker`;
-const senders = (journeys: Iterable<Journey>) => [...journeys].map(({ source }) => source);
-
-test("a feature starts at the client whose services are named for it, and replaces that client's typed rate", () => {
-  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts);
-  const journeys = unansweredJourneys(design, round, []);
-  expect(senders(journeys)).toEqual(["lift-gates", "users", "users"]);
-  const answered = journeys[0] && setFeatureJourney(design, { journey: journeys[0], round });
-  expect(answered?.ok && senders(answered.value.journeys.values())).toEqual(["lift-gates", "users", "users"]);
+test("any prompt gives a valid question that still counts as an own prompt", () => {
+  const word = fc.constantFrom(
+    ..."Each riders Users bike 5k 2,000 per/s every 10 seconds and , . é 日本 own-1".split(" "),
+  );
+  const prompts = fc.array(fc.oneof(word, fc.constant("40 per second")), { minLength: 1, maxLength: 30 });
+  fc.assert(
+    fc.property(prompts, (words) => {
+      const question = withGuesses(words.join(" "));
+      expect(readQuestion(JSON.stringify(question))).toMatchObject({ ok: true });
+      expect([isOwnPrompt(question), isCandidateCopy(question)]).toEqual([true, false]);
+    }),
+  );
 });
 
-test.each([
-  ["writes at a peak of 4,000 req/s.", ["lift-gates", "users", "users"]],
-  ["writes at a peak of 4,000 req/s from Users.", ["users", "users"]],
-])("a client that's drawn after the answer “%s” leaves open: %j", (answer, open) => {
-  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts);
-  const text = `“Scan a pass at a gate” ${answer}`;
-  const events = [{ type: "message", text, by: "candidate", atMs: 0, seq: 1 }] as const;
-  expect(senders(unansweredJourneys(design, round, events))).toEqual(open);
+test("a row moves to the client with the typed name, and a client that sends nothing goes away", () => {
+  const move = (name: string) => valueOrNull(setSender(guessTraffic(questionOf(bikes)), { id: "own-1", name }));
+  expect([...(move("riders ")?.nodes.keys() ?? [])]).toEqual(["riders"]);
+  expect(sendersOf(move("Docks") ?? expect.fail("The edit was rejected"))).toEqual(["Docks", "Riders", "Riders"]);
 });
 
-test("a feature takes the rate that the prompt gives for it, unless the notes estimate it", () => {
-  const prompt =
-    "Design passes for 300 resorts. Gates scan 4,000 passes per second at peak and must open within 300 ms. Skiers buy 200 passes per second and check lift wait times 10k times per second.";
-  const rates = (text: string) =>
-    unansweredJourneys(withText(blank, text), round, [], prompt).map(({ ratePerSecond }) => ratePerSecond);
-  expect(rates(liftNotes)).toEqual([4000, 200, 10_000]);
-  expect(rates(`${liftNotes}\nEstimates\nBuys: 50/s`)).toEqual([4000, 50, 10_000]);
-});
-
-test("a component without a type becomes a client if it sends a feature's requests", () => {
-  const design = drawOn(withText(blank, liftNotes), lifts.replace(" 4000/s", ""));
-  expect(design.nodes.get("lift-gates")?.kind).toBe("undecided");
-  expect(withFeatureJourneys(design, round, []).nodes.get("lift-gates")?.kind).toBe("client");
-});
-
-test("only an answer moves a stored journey to another client", () => {
-  const design = drawOn(withFeatureJourneys(withText(blank, liftNotes), round, []), lifts.replace(" 4000/s", ""));
-  expect(senders(withFeatureJourneys(design, round, []).journeys.values())).toEqual(["users", "users", "users"]);
+test("a running interview without journeys gets the prompt's, and none from the candidate's notes", async () => {
+  const started = await recordingOf(questionOf(bikes));
+  const design = withText(started.start, "Requirements\n- Riders unlock a bike\n- Riders report damage, 70/s");
+  const recording = appendSteps(started, design, { type: "phase", phase: "draw" });
+  const told = pendingDisclosures(recording, roundOf(recording.events)).reduce(
+    (each, { apply }) => apply(each),
+    design,
+  );
+  expect([...told.journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([5000, 2000, 5.787]);
 });
 
 const bloodBank =
   "Design a blood bank. Hospitals make 3,000 inventory lookups per second and 50 orders per second. Donors book 200 appointments per second. Inventory lookups must return within 200 ms at p95.";
 
-test("without listed features, the prompt's rates become journeys, and an answer keeps the others", () => {
-  const design = withFeatureJourneys(blank, round, [], bloodBank);
-  const journeys = [...design.journeys.values()];
-  expect(journeys).toMatchObject([
-    { name: "Hospitals make inventory lookups", operation: "read", ratePerSecond: 3000 },
-    { name: "Orders", operation: "write", ratePerSecond: 50 },
-    { name: "Donors book appointments", operation: "write", ratePerSecond: 200 },
-  ]);
-  const answered = journeys[0] && setFeatureJourney(design, { journey: journeys[0], round, prompt: bloodBank });
-  expect(answered?.ok && names(answered.value)).toEqual(names(design));
+test.each([
+  [bloodBank, ["Hospitals", "Hospitals", "Donors"]],
+  ["Lift gates scan 4,000 passes per second. Skiers buy 20 passes per second.", ["Lift gates", "Skiers"]],
+  ["20,000 fridges each report a temperature every 10 seconds.", ["Fridges"]],
+  ["Design a tracker for 50k buses that send 2 positions every 5 s.", ["Buses"]],
+  ["Checkout handles 500 orders per second. The app sends push alerts 20 times per second.", ["Users", "Users"]],
+  ["Drivers send 90 pings per second. Searches peak at 500 per second.", ["Drivers", "Users"]],
+])("the sender is the subject, or else Users: %s", (prompt, senders) => {
+  expect(sendersOf(guessTraffic(questionOf(prompt)))).toEqual(senders);
 });
 
+const lifts = "Gates scan 4,000 passes per second. Skiers buy 20 passes per second.";
+
 test.each([
-  [bloodBank, "", ["p95 200", "", ""]],
-  [
-    "Gates scan 4,000 passes per second and must open within 300 ms. Skiers buy passes.",
-    liftNotes,
-    ["p99 300", "", ""],
-  ],
-  ["Design ski passes. Keep p99 under 80 ms.", liftNotes, ["p99 80", "p99 80", "p99 80"]],
-  ["Design ski passes. The motor takes 900 ms.", liftNotes, ["", "", ""]],
-])("a latency target goes to the feature that it's about: %s", (prompt, text, slos) => {
-  const journeys = unansweredJourneys(text ? withText(blank, text) : blank, round, [], prompt);
+  [bloodBank, ["p95 200", "", ""]],
+  [lifts.replace(".", " and must open within 300 ms."), ["p99 300", ""]],
+  [`${lifts} Keep p99 under 80 ms.`, ["p99 80", "p99 80"]],
+  [`${lifts} The motor takes 900 ms.`, ["", ""]],
+])("a latency target goes to the feature that it's about: %s", (prompt, slos) => {
   expect(
-    journeys.map(({ latencyTargets = [] }) =>
+    journeysIn(prompt).map(({ latencyTargets = [] }) =>
       latencyTargets.map(({ percentile, ms }) => `p${percentile} ${ms}`).join(),
     ),
   ).toEqual(slos);
 });
 
-const ratesIn = (prompt: string, design = blank) =>
-  unansweredJourneys(design, round, [], prompt).map(
-    ({ name, ratePerSecond = 0 }) => `${name} ${Math.round(ratePerSecond)}`,
-  );
+const ratesIn = (prompt: string) =>
+  journeysIn(prompt).map(({ name, ratePerSecond = 0 }) => `${name} ${Math.round(ratePerSecond)}`);
 
 test.each([
   ["20,000 fridges each report a temperature every 10 seconds.", ["Fridges report a temperature 2000"]],
@@ -149,36 +156,24 @@ test.each([
   expect(ratesIn(prompt)).toEqual(["Read data 100", "Write data 100"]);
 });
 
-test("a single rate goes to the feature that it names, or else is split between all", () => {
-  const design = withText(blank, "Requirements\n- Request a ride\n- Track a driver");
-  expect(ratesIn("Design a ride app that serves 1,000 requests per second.", design)).toEqual([
-    "Request a ride 100",
-    "Track a driver 900",
-  ]);
-  expect(ratesIn("Tracking takes 5,000 requests per second.", design)).toEqual([
-    "Request a ride 100",
-    "Track a driver 5000",
-  ]);
-});
-
 test.each([
   ["Pages load within 1.5 seconds.", { latencyTargets: [{ percentile: 99, ms: 1500 }] }],
   ["Keep a p99.9 of 2 s.", { latencyTargets: [{ percentile: 99.9, ms: 2000 }] }],
   ["Aim for 250 ms at p95.", { latencyTargets: [{ percentile: 95, ms: 250 }] }],
   ["It needs 99.99% uptime.", { availabilityTarget: 0.9999 }],
 ])("an SLO that names no feature applies to all: %s", (prompt, slo) => {
-  expect(unansweredJourneys(blank, round, [], prompt)).toMatchObject([slo, slo]);
+  expect(journeysIn(prompt)).toMatchObject([slo, slo]);
 });
 
 test("an availability target goes to the feature that it's about", () => {
   const prompt = bloodBank.replace(/\.$/, ", with 99.95% availability. 90% of orders are urgent.");
-  const targets = unansweredJourneys(blank, round, [], prompt).map(({ availabilityTarget }) => availabilityTarget);
+  const targets = journeysIn(prompt).map(({ availabilityTarget }) => availabilityTarget);
   expect(targets).toEqual([0.9995, undefined, undefined]);
 });
 
 test("a general SLO doesn't replace a feature's own", () => {
   const prompt = bloodBank.replace(/\.$/, ", with 99.95% availability. We need 99.9% uptime.");
-  const targets = unansweredJourneys(blank, round, [], prompt).map(({ availabilityTarget }) => availabilityTarget);
+  const targets = journeysIn(prompt).map(({ availabilityTarget }) => availabilityTarget);
   expect(targets).toEqual([0.9995, 0.999, 0.999]);
 });
 
@@ -201,17 +196,6 @@ test.each([
 });
 
 test("the period in which an SLO applies names no feature", () => {
-  const targets = unansweredJourneys(blank, round, [], exams).map(({ availabilityTarget }) => availabilityTarget);
+  const targets = journeysIn(exams).map(({ availabilityTarget }) => availabilityTarget);
   expect(targets).toEqual([0.9999, 0.9999, 0.9999]);
-});
-
-test("a listed feature has its own rate, and adds to the prompt's features", () => {
-  const design = withText(blank, "Requirements\n- Students appeal a grade, 70/s");
-  expect(ratesIn(exams, design)).toEqual(["Students appeal a grade 70", ...examRates]);
-});
-
-test("a note that rewords a stored journey doesn't add its traffic again", () => {
-  const stored = withFeatureJourneys(blank, round, [], exams);
-  const design = withText(stored, "Requirements\n- Open a paper\n- Submit marks");
-  expect(names(withFeatureJourneys(design, round, [], exams))).toEqual(names(stored));
 });

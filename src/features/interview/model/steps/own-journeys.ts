@@ -1,162 +1,119 @@
-import { applyEach } from "#src/core/design/commands/command-result.ts";
-import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
+import { omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, Journey } from "#src/core/design/document.ts";
-import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { promptRule } from "#src/core/design/guesses.ts";
+import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
+import { recordName } from "#src/core/design/names.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { defaultWriteFraction, isGeneralTraffic } from "#src/core/inference/rules/read-write-split.ts";
-import { checksum } from "#src/core/util/checksum.ts";
-import { findById, indexById, sumBy, unique } from "#src/core/util/collections.ts";
-import { capitalize } from "#src/core/util/format.ts";
-import { reachableFrom } from "#src/core/util/graph.ts";
-import { isIn } from "../evaluation/node-queries.ts";
+import { defaultWriteFraction } from "#src/core/inference/rules/read-write-split.ts";
+import { findById, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
+import { capitalize, formatRateOf } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { defaultClient } from "../questions/prompt-question.ts";
-import { eventsOf, type InterviewEvent } from "../round/events.ts";
-import type { Round } from "../round/interview-round.ts";
-import { listFeatures, quoteNames } from "./features.ts";
-import { clearBest } from "./match-journey.ts";
-import { countSharedStems, stemsOf } from "./match-topics.ts";
-import { readEstimates } from "./read-estimates.ts";
-import { listPromptFeatures, readPrompt, readRate, splitPrompt, withoutRate } from "./read-prompt.ts";
+import { ownJourneyId, type Question, type QuestionSpec } from "../questions/question.ts";
+import { specToDesign } from "../questions/spec-to-design.ts";
+import { listPromptFeatures, readPrompt, splitPrompt } from "./read-prompt.ts";
 
-/** The peak rate that's suggested if the notes have none, in req/s. */
-const suggestedRate = 100;
+/** The peak rate that's suggested if the prompt has none, in req/s. */
+export const suggestedRate = 100;
 const maxFeatures = 12;
 const readVerb =
   /\b(?:get|view|read|search|find|see|list|browse|track|check|open|watch|look(?:up)?|show|download)(?:e?s)?\b/i;
-const generalIds = ["read", "write"];
+const generalJourneys = [
+  { id: "read", name: "Read data", sender: undefined },
+  { id: "write", name: "Write data", sender: undefined },
+];
 
 /** Splits a total rate between features. */
 const weightOf = (name: string): number => (readVerb.test(name) ? 1 - defaultWriteFraction : defaultWriteFraction);
 
-export const isGeneral = ({ id }: Journey): boolean => generalIds.includes(id);
-
-/** A name such as "Lift gates" gives no type, so a component without a type or a caller can be a client too. */
-export const clientsOf = (design: Design): DesignNode[] =>
-  [...design.nodes.values()].filter(
-    ({ id, kind }) => kind === "client" || (kind === "undecided" && edgesTo(design, id).length === 0),
-  );
-
-const clientOf = ({ nodes }: Design) => [...nodes.values()].find(({ kind }) => kind === "client") ?? defaultClient;
-
-/** Guesses who sends a feature's requests, from the names of each client and its services. Data is shared, so it says little. */
-function guessSender(design: Design, { name = "", source }: Journey): string {
-  const servicesOf = (id: string) =>
-    callsFrom(design, id).flatMap(({ target }) => (isIn(design, target, "router", "server") ? target : []));
-  const score = ({ id }: DesignNode): number =>
-    countSharedStems(name, nodeNames(design, [...reachableFrom([id], servicesOf)]).join());
-  return clearBest(clientsOf(design), score)?.id ?? source;
+interface GuessedJourney {
+  readonly journey: Omit<Journey, "source">;
+  readonly sender: string | undefined;
 }
 
-const featureId = (text: string): string => `feature-${checksum(text)}`;
-const withoutActor = (text: string): string =>
-  text.replace(/^(?:\S+ ){1,2}(?:can|(?:should|must) be able to) |\.$/gi, "");
-
-/** Returns true if two features share at least half of the shorter one's words. */
-const overlaps = (one: string, other: string): boolean =>
-  2 * countSharedStems(one, other) >= Math.min(stemsOf(one).length, stemsOf(other).length);
-
-/** The notes add to the prompt's features. A note that rewords one replaces it, unless it's a journey already. */
-function mergeFeatures(design: Design, listed: readonly string[], prompted: readonly string[]): readonly string[] {
-  const originals = listed.map((text) =>
-    clearBest(prompted, (other) => (overlaps(text, other) ? countSharedStems(text, other) : 0)),
-  );
-  const kept = listed.map((text, index) => {
-    const original = originals[index];
-    const isStored = (feature: string): boolean => design.journeys.has(featureId(feature));
-    return original && isStored(original) && !isStored(text) ? original : text;
-  });
-  return unique([...kept, ...prompted.filter((text) => !originals.includes(text))]);
-}
-
-/** Returns a journey for each feature, as it's in the design or else as a guess. Without features, one reads and one writes. */
-function featureJourneys(design: Design, round: Round, prompt = ""): readonly Journey[] {
+/** Returns a journey for each feature that the prompt gives a rate for. Without any, one reads and one writes. */
+function guessJourneys(prompt: string): readonly GuessedJourney[] {
   const clauses = splitPrompt(prompt);
-  const listed = listFeatures(design, round).slice(0, maxFeatures).map(withoutActor);
-  const features = mergeFeatures(design, listed, listPromptFeatures(clauses).slice(0, maxFeatures).map(withoutActor))
-    .slice(0, maxFeatures)
-    .map((text) => ({ id: featureId(text), text }));
-  const general = generalIds
-    .filter((id) => design.journeys.size === 0 || design.journeys.has(id))
-    .map((id) => ({ id, text: `${id} data` }));
-  const wanted = (features.length > 0 ? features : general).map(({ id, text }) => {
-    const ownRate = readRate(text);
-    const asks = capitalize((ownRate && withoutRate(text)) || text).slice(0, limits.labelLength);
-    return { id, asks, ownRate, unit: "per second" } as const;
-  });
-  const rates = readEstimates(design, wanted);
-  const names = wanted.map(({ asks }) => asks);
+  const named = listPromptFeatures(clauses).map(({ text, sender }, index) => ({
+    id: ownJourneyId(index),
+    name: capitalize(text).slice(0, limits.labelLength),
+    sender,
+  }));
+  const distinct = [...keyBy(named, ({ name }) => name).values()].slice(0, maxFeatures);
+  const features = distinct.length > 0 ? distinct : generalJourneys;
+  const names = features.map(({ name }) => name);
   const { facts, totalPerSecond } = readPrompt(clauses, names);
-  return wanted.map(({ id, asks: name, ownRate }) => {
+  return features.map(({ id, name, sender }) => {
     const share = totalPerSecond && (totalPerSecond * weightOf(name)) / sumBy(names, weightOf);
-    return (
-      [...design.journeys.values()].find((journey) => journey.id === id || journey.name === name) ?? {
-        ...facts.get(name),
-        id,
-        name,
-        source: clientOf(design).id,
-        operation: readVerb.test(name) ? "read" : "write",
-        ratePerSecond: rates.get(id) ?? ownRate ?? facts.get(name)?.ratePerSecond ?? share ?? suggestedRate,
-      }
-    );
+    const rate = facts.get(name)?.ratePerSecond ?? share ?? suggestedRate;
+    const operation = readVerb.test(name) ? "read" : "write";
+    return { sender, journey: { ...facts.get(name), id, name, operation, ratePerSecond: roundToDigits(rate, 4) } };
   });
 }
 
-/**
- * An answer is a message that starts with the journey's name, so both people see it and the question stays answered.
- * If it names no client, the question returns once the diagram suggests another one.
- */
-export function unansweredJourneys(
-  design: Design,
-  round: Round,
-  events: readonly InterviewEvent[],
-  prompt = "",
-): Journey[] {
-  const messages = eventsOf(events, "message");
-  return featureJourneys(design, round, prompt).flatMap((journey) => {
-    const answer = messages.findLast(({ text }) => text.startsWith(quoteNames([journey])))?.text;
-    const source = journey.route ? journey.source : guessSender(design, journey);
-    const isOpen = answer === undefined || (source !== journey.source && answer.endsWith("/s."));
-    return isOpen ? { ...journey, source } : [];
-  });
+const clientsOf = ({ nodes }: Design): readonly DesignNode[] =>
+  [...nodes.values()].filter(({ kind }) => kind === "client");
+
+const findClient = (design: Design, name = ""): DesignNode | undefined =>
+  clientsOf(design).find((client) => recordName(client).toLowerCase() === name.trim().toLowerCase());
+
+/** Gives a design without journeys those of the prompt. They start at the clients that it has. */
+export function withPromptJourneys(design: Design, prompt = ""): Design {
+  if (design.journeys.size > 0) return design;
+  const [first = defaultClient] = clientsOf(design);
+  const journeys = guessJourneys(prompt).map(({ journey, sender }) => ({
+    ...journey,
+    source: (findClient(design, sender) ?? first).id,
+  }));
+  return inferTraffic({ ...design, nodes: put(design.nodes, first), journeys: indexById(journeys) });
 }
 
-function withJourneys(design: Design, journeys: readonly Journey[]): Design {
-  const senders = clientsOf(design)
-    .filter(({ id, kind }) => kind !== "client" && journeys.some(({ source }) => source === id))
-    .map((node) => ({ ...confirmGuesses(node, ["kind"]), kind: "client" }));
-  return inferTraffic({
-    ...design,
-    nodes: indexById([...design.nodes.values(), clientOf(design), ...senders]),
-    journeys: indexById([...design.journeys.values(), ...journeys]),
-  });
+/** Starts a journey at the client with this name. A client exists only while it sends something. */
+function withSender(design: Design, journey: Omit<Journey, "source">, name: string): Design {
+  const others = new Map([...design.journeys].filter(([id]) => id !== journey.id));
+  const isSender = ({ id }: DesignNode): boolean => journeysFrom({ ...design, journeys: others }, id).length > 0;
+  const rest = { ...design, nodes: indexById([...design.nodes.values()].filter(isSender)) };
+  const client = findClient(rest, name) ?? { id: nextId(rest, name), kind: "client", name };
+  return { ...rest, nodes: put(rest.nodes, client), journeys: put(design.journeys, { ...journey, source: client.id }) };
 }
 
-/** Adds the guessed journeys, so that a design can be evaluated before anyone answers. */
-export const withFeatureJourneys = (
-  design: Design,
-  round: Round,
-  events: readonly InterviewEvent[],
-  prompt = "",
-): Design =>
-  withJourneys(
-    design,
-    unansweredJourneys(design, round, events, prompt).filter(({ id }) => !design.journeys.has(id)),
-  );
-
-/** Stores an answer. It replaces a rate that was typed for its client, and the features that were reworded or deleted. */
-export const setFeatureJourney: Command<{
-  readonly journey: Journey;
-  readonly round: Round;
-  readonly prompt?: string;
-}> = (design, { journey, round, prompt }) => {
-  const current = featureJourneys(design, round, prompt);
-  const outdated = [...design.journeys.values()].filter((other) =>
-    other.id.startsWith("feature-") || isGeneral(other)
-      ? !findById(current, other.id)
-      : other.source === journey.source && isGeneralTraffic(other),
-  );
-  return applyEach(withJourneys(design, [journey]), outdated, removeJourney);
+export const setSender: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) => {
+  const journey = design.journeys.get(id);
+  return journey ? succeed(withSender(design, journey, name)) : rejectUnknownId("journeys", id);
 };
+
+const boardOf = ({ board }: Question): QuestionSpec => ("template" in board ? { nodes: [], journeys: [] } : board);
+
+/** Returns the first rows of the table in which a person sets the traffic of a question that has no journeys. */
+export function guessTraffic(question: Question): Design {
+  const given = specToDesign(boardOf(question), question.title);
+  const [first = defaultClient] = clientsOf(given);
+  return guessJourneys(question.asks).reduce(
+    (design, { journey, sender = recordName(first) }) =>
+      withSender(design, { ...journey, guessed: { ratePerSecond: promptRule } }, sender),
+    given,
+  );
+}
+
+/** Makes the table's rows the question's journeys, so that they're disclosed like those of a built-in question. */
+export function withTraffic(question: Question, traffic: Design): Question {
+  const board = boardOf(question);
+  const given = board.nodes.filter((node) => !sameJson(node, defaultClient));
+  const senders = new Map<string, DesignNode>();
+  const journeys = [...traffic.journeys.values()].map((journey, index) => {
+    const client = traffic.nodes.get(journey.source) ?? defaultClient;
+    const sender = given.find((node) => recordName(node) === client.name) ?? omit(client, "position");
+    senders.set(sender.id, sender);
+    return { ...omit(journey, "guessed"), id: ownJourneyId(index), source: sender.id };
+  });
+  const nodes = [...given, ...[...senders.values()].filter(({ id }) => !findById(given, id))];
+  const rates = journeys.map(
+    (journey) => `${recordName(journey)}: ${formatRateOf(journey.ratePerSecond ?? 0)} at peak.`,
+  );
+  const load = { says: rates.join(" ").slice(0, limits.textFieldLength) };
+  return { ...question, board: { ...board, nodes, journeys }, facts: { load, ...question.facts } };
+}

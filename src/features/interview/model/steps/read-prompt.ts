@@ -1,5 +1,6 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { toRatio } from "#src/core/util/amounts/read-number.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { stemWord } from "#src/core/util/search-stems.ts";
 import { clearBest } from "./match-journey.ts";
 import { countSharedStems } from "./match-topics.ts";
@@ -44,6 +45,25 @@ const systemName = /^(?:design|build) \D*\b(?:with|that|where|for|to) /i;
 const genericPhrase = /\d\S* requests|\bduring .*/i;
 const endsWithoutFeature = /(?:^|\b(?:req\w*|queries|calls|ops|handles?|serves?|is|of))$/i;
 
+/** Captures "bike" in "Each of 50,000 bike reports", which is how a clause reads once it has its senders' count. */
+const countedSender = /^each (?:of )?(?:\d\S* (?:thousand |[mb]illion )?)?([a-z]+)/i;
+const beforeSubject = /^(?:we have |there are |our |about |around )*(?:\d\S* (?:thousand |[mb]illion )?)?/i;
+/** A plural before a verb: "riders search" or "lift gates scan", but not "checkout handles 500" or "orders per day". */
+const pluralSubject =
+  /^(?:the )?([a-z]{2,}[a-rt-z]s|people) (?=[a-z])|^(?!the |it )([a-z]+ [a-z]{2,}[a-rt-z]s) (?=[a-z])/i;
+const notVerb =
+  /^(?:an?|about|around|at|by|every|for|from|in|of|on|over|per|to|up|with|are|arrive|average|come|peak|reach|run|total)\b/i;
+
+/** Returns the subject of a clause as a client's name, or undefined if it names nobody. */
+function readSender(text: string): string | undefined {
+  const one = countedSender.exec(text)?.[1];
+  if (one) return capitalize(/s$|^people$/i.test(one) ? one : `${one}s`);
+  const rest = text.replace(beforeSubject, "");
+  const [phrase = "", oneWord, twoWords] = pluralSubject.exec(rest) ?? [];
+  const subject = oneWord ?? twoWords;
+  return subject && !notVerb.test(rest.slice(phrase.length)) ? capitalize(subject) : undefined;
+}
+
 /** A lower rate, in req/s, is one person's, as in "users send 40 messages per day". */
 const minRate = 0.01;
 /** The patterns backtrack, so a clause that's longer than any real one isn't read. */
@@ -57,7 +77,7 @@ interface Clause {
   readonly ratePerSecond: number | undefined;
 }
 
-export function readRate(text: string): number | undefined {
+function readRate(text: string): number | undefined {
   if (text.length > maxClauseLength) return undefined;
   const [, count, , unit = "s"] = ratePhrase.exec(text) ?? [];
   const rate = count && readValue(`${senderPhrase.exec(text)?.[1] ?? 1} * ${count} / ${unit}`, "per second");
@@ -85,17 +105,28 @@ export function splitPrompt(prompt: string): readonly Clause[] {
   });
 }
 
-export const withoutRate = (text: string): string =>
+const withoutRate = (text: string): string =>
   text
     .replace(ratePhrase, "$2")
     .replace(/^each of |\d\S* (?:thousand |[mb]illion )?|\beach /gi, "")
     .replace(/(?: at| about| up to|[\s,:(~–-])+$/i, "")
     .trim();
 
+interface PromptFeature {
+  readonly text: string;
+  readonly sender: string | undefined;
+}
+
 /** Returns the features that a prompt gives rates for. A single rate of unnamed requests is the total of all features. */
-export function listPromptFeatures(clauses: readonly Clause[]): string[] {
-  const features = clauses.flatMap(({ text, ratePerSecond }) => (ratePerSecond ? withoutRate(text) : []));
-  return features.length === 1 && endsWithoutFeature.test(features.join()) ? [] : features.filter(Boolean);
+export function listPromptFeatures(clauses: readonly Clause[]): readonly PromptFeature[] {
+  let sender: string | undefined;
+  const features = clauses.flatMap(({ text, startsSentence, ratePerSecond }) => {
+    // In "Riders search for bikes and unlock them", the subject carries over.
+    sender = readSender(text) ?? (startsSentence ? undefined : sender);
+    return ratePerSecond ? { text: withoutRate(text), sender } : [];
+  });
+  const isTotal = features.length === 1 && features.every(({ text }) => endsWithoutFeature.test(text));
+  return isTotal ? [] : features.filter(({ text }) => text);
 }
 
 interface PromptFacts {

@@ -7,7 +7,7 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { withPlacements } from "#src/core/design/placements.ts";
 import { placeholderPattern } from "#src/core/design/text/placeholder.ts";
 import { indexById, maxOf } from "#src/core/util/collections.ts";
-import { hasOwnJourneys, type Question } from "../questions/question.ts";
+import { isOwnPrompt, type Question } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { mainPhases } from "../round/phases.ts";
 
@@ -53,9 +53,10 @@ const row = { width: 270, gap: 24, space: 440 } as const;
 export function withScopeNotes(design: Design, question: Question, isLive = false): Design {
   const lines: Record<NoteTitle, readonly string[]> = {
     Requirements: ["_What users can do…_"],
-    Estimates: hasOwnJourneys(question)
-      ? ["_Searches: 5M/day * 3…_"]
-      : question.numbers.map(({ asks }) => `${asks}: _…_`),
+    Estimates:
+      isOwnPrompt(question) && question.numbers.length === 0
+        ? ["_Searches: 5M/day * 3…_"]
+        : question.numbers.map(({ asks }) => `${asks}: _…_`),
     Entities: ["_User: id, name…_"],
     API: ["_POST /users…_"],
   };

@@ -20,7 +20,6 @@ import { CurveballStatus } from "../curveball/curveball-status.tsx";
 import { DesignChecks } from "../design-step/design-checks.tsx";
 import { UnusedConnections } from "../design-step/unused-connections.tsx";
 import { useInterview, useLog } from "../interview-context.ts";
-import { JourneyQuestions } from "../start/journey-questions.tsx";
 import { HintButton } from "./hint-button.tsx";
 import { PhasePrompt } from "./phase-prompt.tsx";
 
@@ -57,7 +56,6 @@ export function Conversation(): ReactElement {
     <>
       <Transcript>
         {!round.isLed && <TopicPicker key={round.inquiries[0]?.seq} />}
-        <JourneyQuestions />
         {typed !== null && !round.isLed && <UnusedConnections />}
         {open !== null && <AnswerControls key={open.id} question={open} />}
         {open === null && <DesignChecks />}

@@ -13,7 +13,6 @@ import { Transcript } from "../conversation/transcript.tsx";
 import { useInterview, useLog } from "../interview-context.ts";
 import { NoteInput, NoteList } from "../scoring/notes.tsx";
 import { RateAnswer } from "../scoring/rate-answer.tsx";
-import { JourneyQuestions } from "../start/journey-questions.tsx";
 import styles from "./console.module.css";
 import { ConsoleButton } from "./console-button.tsx";
 import { FactList, SuggestedFact } from "./facts.tsx";
@@ -36,7 +35,6 @@ export function ConsolePane({ inspector }: { readonly inspector: ReactElement })
   return (
     <div className={styles["pane"]}>
       <Transcript>
-        <JourneyQuestions />
         {open?.answer.type === "choice" && (
           <ul className={styles["choices"]} aria-label="The candidate's choices">
             {open.answer.options.map((option) => (
@@ -99,7 +97,7 @@ function PrivateNotes(): ReactElement {
   return (
     <>
       <NoteList recording={useInterview().recording} />
-      <p>Start a note with +, −, or ? to tag it.</p>
+      <p>Other interviewers don't receive your notes. Start a note with +, −, or ? to tag it.</p>
     </>
   );
 }

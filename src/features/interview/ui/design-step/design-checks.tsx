@@ -10,8 +10,6 @@ import {
   needsConfirmation,
   type PathState,
 } from "#src/features/interview/model/evaluation/confirmations.ts";
-import { hasOwnJourneys } from "#src/features/interview/model/questions/question.ts";
-import { unansweredJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
 import { changePhase } from "#src/features/interview/state/change-phase.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
@@ -21,16 +19,11 @@ import { UnusedConnections } from "./unused-connections.tsx";
 
 /** Asks the candidate to confirm how the diagram was read: its routes, and then any unclear role or rate. */
 export function DesignChecks(): ReactElement {
-  const { recording, round } = useInterview();
-  const design = useDesign();
-  const awaitsJourneys =
-    hasOwnJourneys(recording.question) &&
-    design.edges.size > 0 &&
-    unansweredJourneys(design, round, recording.events, recording.question.asks).length > 0;
+  const { round } = useInterview();
   const paths = usePaths();
   const pending = paths.filter(needsConfirmation);
   const isDrawing = round.phase === "draw";
-  if (round.isLed || round.phase === "ask" || awaitsJourneys) return <DiagramError />;
+  if (round.isLed || round.phase === "ask") return <DiagramError />;
   return (
     <>
       <DiagramError />

@@ -7,7 +7,7 @@ import { RemoteSetupLink } from "#src/editor/shared/public-link.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
+import { awaitsCandidate } from "#src/features/interview/model/room/awaits-candidate.ts";
 import type { Relay } from "#src/features/interview/state/ports.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { useLoaded } from "../use-loaded.ts";
@@ -35,7 +35,8 @@ interface RoomSectionProps {
 export function RoomSection({ remote, onOpened }: RoomSectionProps) {
   const { membership, room } = useStore(remote.store);
   const status = useRoomStatus(remote);
-  const isLocal = membership === null && isLocalInterview(remote.log);
+  const recording = useStore(remote.log.store, (state) => state.recording);
+  const isLocal = membership === null && (remote.log.by === candidate || !awaitsCandidate(recording));
   const heading = useRef<HTMLHeadingElement>(null);
   // Move focus to the heading, because the clicked button unmounts.
   const focusHeading = () => heading.current?.focus();
@@ -60,7 +61,7 @@ export function RoomSection({ remote, onOpened }: RoomSectionProps) {
             <summary>
               <Lock size={14} /> Private link for another interviewer
             </summary>
-            <strong>Don't send this to the candidate. It shows the answers and your notes.</strong>
+            <strong>Don't send this to the candidate. It shows the answers, but not your notes.</strong>
             <LinkField label="Private link" link={remote.relay.linkTo(membership.ticket, "colleague")} />
           </details>
           <div className={styles["row"]}>
@@ -69,14 +70,6 @@ export function RoomSection({ remote, onOpened }: RoomSectionProps) {
         </>
       )}
     </section>
-  );
-}
-
-function isLocalInterview({ store, by: me }: InterviewLog): boolean {
-  const { people, events } = store.getState().recording;
-  return (
-    !people.some(({ id }) => id === me && id !== candidate) ||
-    events.some(({ by, type, atMs }) => by === candidate && type !== "figures" && !(type === "phase" && atMs === 0))
   );
 }
 

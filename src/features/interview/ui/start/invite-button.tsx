@@ -25,6 +25,7 @@ interface InviteButtonProps {
   /** If omitted, the button shows only an icon. */
   readonly label?: string;
   readonly isInitiallyOpen?: boolean;
+  readonly disabled?: boolean;
 }
 
 /** Opens a dialog with the three options for a two-person interview: a room, a second window, or a file. */
@@ -35,6 +36,7 @@ export function InviteButton({
   children,
   label,
   isInitiallyOpen = false,
+  disabled = false,
 }: InviteButtonProps) {
   const [isOpen, setIsOpen] = useState(isInitiallyOpen);
   return (
@@ -42,7 +44,7 @@ export function InviteButton({
       {label === undefined ? (
         <IconButton size="small" label="Invite" icon={<UserPlus />} onClick={() => setIsOpen(true)} />
       ) : (
-        <Button size="small" variant="quiet" icon={<UserPlus />} onClick={() => setIsOpen(true)}>
+        <Button size="small" variant="quiet" icon={<UserPlus />} disabled={disabled} onClick={() => setIsOpen(true)}>
           {label}
         </Button>
       )}

@@ -1,4 +1,4 @@
-import { useCallback, useMemo, useState } from "react";
+import { type ComponentType, Suspense, useCallback, useMemo, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -25,6 +25,7 @@ import { type InterviewSetup, loadPreferences, nearestLevel, persistPreferences 
 import { InviteButton } from "./invite-button.tsx";
 import { importedQuestionId, QuestionList } from "./question-list.tsx";
 import styles from "./start.module.css";
+import { type TrafficEditorProps, useOwnTraffic } from "./use-own-traffic.ts";
 
 interface StartDialogProps {
   /** The ID of the initially selected question. */
@@ -36,6 +37,8 @@ interface StartDialogProps {
   readonly onOpenFile: () => void;
   readonly storage: InterviewStorage;
   readonly hasRelay: () => Promise<boolean>;
+  /** The journey table, for a question that has no journeys. */
+  readonly TrafficEditor: ComponentType<TrafficEditorProps>;
   readonly onStart: (setup: InterviewSetup) => Promise<void>;
   /** Starts the interview as the interviewer, in the console. With `hostName`, also opens a room. */
   readonly onStartAsInterviewer: (setup: InterviewSetup, hostName?: string) => Promise<void>;
@@ -66,6 +69,7 @@ export function StartDialog({
   linkSettings,
   storage,
   hasRelay,
+  TrafficEditor,
   onStart,
   onStartAsInterviewer,
   onOpenFile,
@@ -92,7 +96,8 @@ export function StartDialog({
     const asks = prompt.trim();
     return asks === "" ? null : { ...promptQuestion(title.trim() || titleOf(asks), asks), ...openSketch };
   }, [title, prompt]);
-  const question = selectedId === importedQuestionId ? imported : selectedId === "" ? typed : loaded;
+  const selected = selectedId === importedQuestionId ? imported : selectedId === "" ? typed : loaded;
+  const { question, ...traffic } = useOwnTraffic(selected, selectedId);
   const entry = question ?? findById(questionEntries, selectedId);
   const supportedLevels = entry?.levels ?? levels;
   const level = nearestLevel(preferences.level, supportedLevels);
@@ -140,6 +145,8 @@ export function StartDialog({
           ) : (
             <p className={styles["asks"]}>{question?.asks}</p>
           )}
+          <Suspense>{traffic.editor && <TrafficEditor {...traffic.editor} />}</Suspense>
+          {traffic.problem !== null && <Banner tone="over">{traffic.problem}</Banner>}
           <div className={styles["choice"]}>
             <b>Level</b>
             <SegmentedControl
@@ -176,12 +183,13 @@ export function StartDialog({
           />
           {problem !== null && <Banner tone="over">{problem}</Banner>}
           <div className={styles["begin"]}>
-            <Button variant="primary" onClick={() => void withSetup(onStart)}>
+            <Button variant="primary" disabled={traffic.problem !== null} onClick={() => void withSetup(onStart)}>
               Start
             </Button>
             <span>The time limit isn't enforced.</span>
             <InviteButton
               label="Interview someone"
+              disabled={traffic.problem !== null}
               settings={question && { question, level, minutes }}
               room={
                 <StartRemoteSection

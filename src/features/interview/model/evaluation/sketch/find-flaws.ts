@@ -6,7 +6,7 @@ import { listedCalls } from "#src/core/design/route.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
-import { hasOwnJourneys, type Question } from "../../questions/question.ts";
+import { isOwnPrompt, type Question } from "../../questions/question.ts";
 import { categoryOf, isIn, namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
 import type { JourneyPath, UnneededComponent } from "../sketch-reading.ts";
@@ -68,7 +68,7 @@ export function passesThrough(design: Design, cdn: DesignNode): boolean {
 
 function findPrivateData(design: Design, question: Question, { journey, nodes }: JourneyPath): readonly Flaw[] {
   if (
-    hasOwnJourneys(question) ||
+    isOwnPrompt(question) ||
     question.paths?.[journey]?.isPublic === true ||
     design.journeys.get(journey)?.operation === "write"
   )
