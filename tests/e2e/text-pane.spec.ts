@@ -123,6 +123,8 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(cards(page)).toHaveCount(2);
   await press("Control+z");
   await expect(cards(page)).toHaveCount(4);
+  // The text follows the canvas after its worker responds.
+  await expectText(page, shop);
   await press("Control+x");
   await expect(cards(page)).toHaveCount(2);
   await press("Control+v");

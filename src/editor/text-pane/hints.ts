@@ -61,7 +61,15 @@ const lastEventField = StateField.define<string>({
     transaction.selection ? (transaction.annotation(Transaction.userEvent) ?? "") : event,
 });
 
+/** When dictation or a text expander inserts several lines, Chrome copies a hint into them as if it were typed. */
+function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== "insertText" || !data?.includes("\n") || view.state.readOnly) return false;
+  view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  return true;
+}
+
 export const hints: Extension = [
+  EditorView.domEventHandlers({ beforeinput: insertLines }),
   lastEventField,
   // Enter confirms an accepted value, which it would otherwise replace.
   keymap.of([{ key: "Enter", run: (view) => view.state.field(lastEventField) === acceptEvent && cursorLineEnd(view) }]),
