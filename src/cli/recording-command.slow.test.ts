@@ -23,7 +23,8 @@ test("evaluateFile scores a recording at the requested level, and requires a que
   const { marks, review } = JSON.parse(printed.join(""));
   const releasedKeys = ["id", "kind", "dimension", "says", "holds", "found", "atMs", "when", "at", "supposed"];
   expect(Object.keys(marks[0].evidence[0])).toEqual(expect.arrayContaining([...releasedKeys, "isHelped", "standing"]));
-  expect([review.levelReached, review.areas.length, review.nextSteps.length]).toEqual(["mid", 3, 3]);
+  expect([review.levelReached, review.areas.length, review.scores.length]).toEqual(["mid", 3, 5]);
+  expect(Object.keys(review.nextSteps[0])).toEqual(["change", "why", "where", "at", "purpose", "evidence"]);
   const design = fileURLToPath(smallest);
   await expect(evaluateFile(design, {}, () => {})).rejects.toThrow("or --question for a design");
 });
@@ -35,10 +36,10 @@ test("writeInterviewReport writes the diagrams next to the report and omits priv
   await writeInterviewReport(file, { out });
   expect(readdirSync(folder).filter((name) => name.endsWith(".svg"))).toHaveLength(4);
   expect(readFileSync(out, "utf8")).toMatch(
-    /Level reached: Mid.*## Next steps.*## Reference design.*## Conversation.*## Evidence/s,
+    /Scope \d of \d · Estimates \d of \d.*## Next steps.*## Reference design.*## Conversation.*## Evidence/s,
   );
   expect(readFileSync(out, "utf8")).toContain("The shards need the cache.");
-  expect(readFileSync(out, "utf8")).not.toContain("Guessed at the cache");
+  expect(readFileSync(out, "utf8")).not.toMatch(/Guessed at the cache|\b(?:junior|senior|staff)\b/i);
 });
 
 test("a recording of a candidate's copy is reviewed against the full question", async () => {

@@ -12,8 +12,15 @@ import { compareWithReference } from "#src/features/interview/model/report/compa
 import { buildInterviewReport } from "#src/features/interview/model/report/interview-report.ts";
 import { summaryBlocks } from "#src/features/interview/model/report/summary-blocks.ts";
 import { allMet, dimensionTitles, type ReviewArea } from "#src/features/interview/model/round/assessment.ts";
-import { findLevel, type LevelResult } from "#src/features/interview/model/rubric/criteria.ts";
-import { listSections, type ReviewItem, sourceLabels } from "#src/features/interview/model/rubric/review-item.ts";
+import { areaTitles, formatTally } from "#src/features/interview/model/rubric/areas.ts";
+import {
+  type Criterion,
+  evaluateCriteria,
+  explainLevel,
+  findLevel,
+  type LevelResult,
+} from "#src/features/interview/model/rubric/criteria.ts";
+import { type ReviewItem, sourceLabels } from "#src/features/interview/model/rubric/review-item.ts";
 import { type InterviewSummary, summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
@@ -66,12 +73,18 @@ function toEvidenceJson(item: ReviewItem) {
   return { ...released, cause, isHelped, standing, source: item.source, area: item.area, advice: item.advice };
 }
 
+/** The released format has a computed level, which the review and the text output don't show. */
+interface LeveledSummary extends InterviewSummary {
+  readonly criteria: readonly Criterion[];
+}
+
 const areas: readonly ReviewArea[] = ["problem-navigation", "solution-design", "technical-depth"];
 
 /** The released format has a level per area. An area without a decided criterion has none. */
-function findAreaLevel(area: ReviewArea | undefined, { criteria }: InterviewSummary): LevelResult {
+function findAreaLevel(area: ReviewArea | undefined, { criteria }: LeveledSummary): LevelResult {
   const own = criteria.filter((criterion) => criterion.area === area);
-  const isAssessed = own.some(({ id, isMet }) => id !== "unaided" && isMet !== null);
+  // Scope and estimates are conditions for senior level, but too little evidence for a level of their own.
+  const isAssessed = area !== "problem-navigation" && own.some(({ id, isMet }) => id !== "unaided" && isMet !== null);
   return isAssessed ? findLevel(own) : { level: null, label: "Not assessed", gaps: [] };
 }
 
@@ -88,7 +101,7 @@ const markScales: Readonly<Record<Dimension, readonly [readonly number[], Review
 };
 
 /** The released format has a score per dimension, which restates the level of the dimension's area. */
-function toMarkJson(dimension: Dimension, summary: InterviewSummary, practiced: Level) {
+function toMarkJson(dimension: Dimension, summary: LeveledSummary, practiced: Level) {
   const [scores, area] = markScales[dimension];
   const { level, label, gaps } = findAreaLevel(area, summary);
   return {
@@ -100,18 +113,25 @@ function toMarkJson(dimension: Dimension, summary: InterviewSummary, practiced: 
   };
 }
 
-function toAreaJson(area: ReviewArea, summary: InterviewSummary) {
+function toAreaJson(area: ReviewArea, summary: LeveledSummary) {
   const { level, label } = findAreaLevel(area, summary);
   const items = summary.items.filter((item) => item.area === area);
   const sources = unique(items.map(({ source }) => sourceLabels[source])).join(", ");
   return { area, level, label, sources, evidence: idsOf(items) };
 }
 
-function toReviewJson(summary: InterviewSummary) {
-  const { level, explanation, basis, criteria, nextSteps } = summary;
+function describePurpose([item]: readonly ReviewItem[], criteria: readonly Criterion[]): string {
+  if (item === undefined) return "Isn't a scored check";
+  return `Counts toward ${criteria.find(({ items }) => items.includes(item))?.level ?? item.from} level`;
+}
+
+function toReviewJson(summary: LeveledSummary, isAttempted: boolean) {
+  const { basis, criteria, nextSteps } = summary;
+  const result = findLevel(criteria);
   return {
-    levelReached: level,
-    explanation,
+    scores: summary.areas.map(({ id, met, total, isSkipped }) => ({ id, met, total, isSkipped })),
+    levelReached: result.level,
+    explanation: isAttempted ? explainLevel(result) : "The interview ended without a design, so there's no level.",
     basis,
     criteria: criteria.map(({ id, level, title, isMet, items }) => ({
       id,
@@ -121,17 +141,22 @@ function toReviewJson(summary: InterviewSummary) {
       evidence: idsOf(items),
     })),
     areas: areas.map((area) => toAreaJson(area, summary)),
-    nextSteps: nextSteps.map(({ items, ...step }) => ({ ...step, evidence: idsOf(items) })),
+    nextSteps: nextSteps.map(({ items, ...step }) => ({
+      ...step,
+      purpose: describePurpose(items, criteria),
+      evidence: idsOf(items),
+    })),
   };
 }
 
-/** Prints the level, next steps, and checks. Returns true if the final design misses a criterion or has unread input. */
+/** Prints the scores, next steps, and checks. Returns true if the final design misses a criterion or has unread input. */
 export async function evaluateRecording(file: string, options: RecordingOptions, print: Print): Promise<boolean> {
   const saved = await withFullQuestion(readRecordingFile(file, ", or --question for a design"), options.question);
   const recording = { ...saved, level: options.level ?? saved.level };
   const { level, question } = recording;
   const analysis = analyzeRecording(recording);
-  const summary = summarizeInterview(recording, analysis);
+  const measured = summarizeInterview(recording, analysis);
+  const summary = { ...measured, criteria: evaluateCriteria(measured, recording) };
   const { headline, loadLimits } = analysis;
   const unread = formatUnread(lastDesign(recording));
   for (const line of unread) printToStderr(`${file}: ${line}`);
@@ -143,12 +168,12 @@ export async function evaluateRecording(file: string, options: RecordingOptions,
     headline,
     carried: loadLimits,
     marks: dimensions.map((dimension) => toMarkJson(dimension, summary, level)),
-    review: toReviewJson(summary),
+    review: toReviewJson(summary, analysis.isAttempted),
   };
-  const lines = listSections(summary.items).flatMap(({ title, tally, items }) => [
+  const lines = summary.areas.flatMap((area) => [
     "",
-    `${title}: ${tally}`,
-    ...items.map(({ isMet: holds, title: says, when, evidence: found, source }) => {
+    `${areaTitles[area.id]}: ${formatTally(area)}`,
+    ...area.items.map(({ isMet: holds, title: says, when, evidence: found, source }) => {
       const notes = joinNonEmpty([holds === null ? "" : sourceLabels[source], when], ", ");
       return formatVerdictLine(holds, `${says}${notes === "" ? "" : ` (${notes})`}: ${found.replaceAll("\n", " ")}`);
     }),

@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useEffect, useSyncExternalStore } from "react";
-import { findWeakness } from "#src/features/interview/model/progress/progress.ts";
+import { suggestQuestion, toResult } from "#src/features/interview/model/progress/progress.ts";
 import { summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import type { Review } from "#src/features/interview/state/review.ts";
 import { AttemptChanges, NextQuestion } from "#src/features/interview/ui/history/progress.tsx";
@@ -9,12 +9,12 @@ import { beginInterview, interviews, listAttempts, loadEarlierAttempts } from ".
 /** Saves a review's result for the Practice page. For solo practice, returns what changed and the next question. */
 export function useProgress({ store, engine }: Review): ReactNode {
   const summary = useSyncExternalStore(store.subscribe, () =>
-    store.getState().hidesLevel ? null : store.getState().summary,
+    store.getState().hidesRatings ? null : store.getState().summary,
   );
   const { recording } = store.getState();
   useEffect(() => {
-    if (summary !== null) void interviews.saveLevel(recording.id, summary.level, findWeakness(summary));
-  }, [recording.id, summary]);
+    if (summary !== null) void interviews.saveResult(recording.id, toResult(summary, recording.question));
+  }, [recording.id, recording.question, summary]);
   const attempts = useLoaded(listAttempts) ?? [];
   const isShown = summary !== null && attempts.some((attempt) => attempt.recording.id === recording.id);
   // The last attempt is evaluated again, so that a change in the scoring rules doesn't look like progress.
@@ -27,12 +27,12 @@ export function useProgress({ store, engine }: Review): ReactNode {
     }, [isShown, store, engine]),
   );
   if (!isShown) return null;
-  const weakness = findWeakness(summary);
+  const { weakness } = toResult(summary, recording.question);
+  const attemptedIds = attempts.map((attempt) => attempt.recording.question.id);
+  const suggestion = weakness && suggestQuestion(weakness, recording.level, attemptedIds);
   return (
     <>
-      {weakness && (
-        <NextQuestion recording={recording} weakness={weakness} attempts={attempts} onStart={beginInterview} />
-      )}
+      {suggestion && <NextQuestion suggestion={suggestion} preferences={recording} onStart={beginInterview} />}
       {before && <AttemptChanges before={before} after={summary} />}
     </>
   );

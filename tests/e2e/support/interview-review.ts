@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { shortLinksRecording } from "../../support/interview/short-links-recording.ts";
 import { dropFile } from "./editor.ts";
-import { button } from "./interview.ts";
+import { button, region } from "./interview.ts";
 import { expect } from "./test.ts";
 
 /** A recorded URL shortener interview with all six phases and a private interviewer note. */
@@ -28,3 +28,7 @@ export async function openRecording(page: Page, text: string | Buffer = recordin
   await dropFile(page, "interview.plimsoll-interview.json", text);
   await waitForScores(page);
 }
+
+/** The score of one area of the review's summary, such as "2 of 3" or "Skipped". */
+export const areaScore = (page: Page, area: string): Locator =>
+  region(page, "Results").getByRole("listitem").filter({ hasText: area }).locator("strong");

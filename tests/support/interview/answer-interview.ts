@@ -3,6 +3,7 @@ import { predictionId } from "#src/features/interview/model/curveballs/throw-cur
 import { deepDiveProgress, deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
+import { topics } from "#src/features/interview/model/questions/question.ts";
 import { candidate, type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
@@ -16,6 +17,13 @@ export async function startWithModelAnswer(id = "url-shortener"): Promise<Record
   const answer = await loadModelAnswer(id);
   const events = [{ atMs: 0, by: candidate, seq: 1, type: "phase", phase: "ask" }] as const;
   return { ...recording, events, question: { ...recording.question, ...(answer && { answer }) } };
+}
+
+/** Asks about every topic, and gets every estimate right. */
+export function appendScope(recording: Recording): Recording {
+  const questions = topics.map((topic) => ({ type: "topic", topic }) as const);
+  const estimates = recording.question.numbers.map(({ id, value }) => ({ type: "number", number: id, value }) as const);
+  return appendSteps(recording, ...questions, ...estimates);
 }
 
 export const appendSketch = (recording: Recording, variant: Parameters<typeof sketchText>[1]): Recording =>
@@ -43,6 +51,7 @@ export function appendFollowUps(recording: Recording, ...values: readonly (numbe
 export type Chooser = (choice: Extract<ExpectedAnswer, { type: "choice" }>) => number;
 
 export const right: Chooser = (choice) => Math.min(...choice.right);
+export const unlisted: Chooser = ({ options }) => options.indexOf("Something else");
 /** Picks the first option if all are right. */
 export const wrong: Chooser = (choice) =>
   Math.max(

@@ -83,7 +83,7 @@ test("a candidate in a second window sees no level until the interviewer shares 
     atMs: 0,
   } as const;
   const scored = [true, false].map((isPrivate) => ({ ...led, events: [...led.events, { ...score, isPrivate }] }));
-  expect([complete, led, ...scored].map((one) => openReview(one).reviewState().hidesLevel)).toEqual([
+  expect([complete, led, ...scored].map((one) => openReview(one).reviewState().hidesRatings)).toEqual([
     false,
     true,
     true,

@@ -38,7 +38,7 @@ export interface ReviewState {
   readonly analysis: RecordingAnalysis | null;
   readonly summary: InterviewSummary | null;
   /** True for a candidate whose interviewer hasn't shared the full question or, in an older recording, scores. */
-  readonly hidesLevel: boolean;
+  readonly hidesRatings: boolean;
   readonly failure: string | null;
 }
 
@@ -81,8 +81,8 @@ export function startReview(
     const round = roundOf(events);
     const hasScores = events.some(({ type, by }) => type === "mark" && by !== candidate);
     const isWithheld = membership === null ? round.isLed && !hasScores : !membership.isHandedOver;
-    const hidesLevel = log.by === candidate && (isWithheld || recording.question.copyOf !== undefined);
-    return { recording, round, hidesLevel, entries: buildTimelineEntries(recording), endMs: endTimeOf(events) };
+    const hidesRatings = log.by === candidate && (isWithheld || recording.question.copyOf !== undefined);
+    return { recording, round, hidesRatings, entries: buildTimelineEntries(recording), endMs: endTimeOf(events) };
   }
   const first = visibleState();
   const store = createStore<ReviewState>(() => ({
@@ -140,7 +140,7 @@ export function startReview(
     if (analysis !== getState().analysis) comparison = undefined;
     setState({
       analysis,
-      summary: analysis && summarizeInterview(getState().recording, analysis, getState().hidesLevel),
+      summary: analysis && summarizeInterview(getState().recording, analysis, getState().hidesRatings),
     });
   }
 

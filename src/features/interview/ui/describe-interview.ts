@@ -5,9 +5,9 @@ import { formatRelativeDay, formatTimeOfDay } from "#src/features/versions/state
 export const candidateName = ({ people }: Pick<Recording, "people">): string =>
   people.find(({ role }) => role === "candidate")?.name ?? "";
 
-/** Returns a summary such as "Noor · Today, 14:31 · senior · 45 min". */
+/** Returns a summary such as "Noor · Today, 14:31 · 45 min". */
 export function describeInterview(recording: Recording): string {
   const atMs = Date.parse(recording.startedAt);
   const when = `${formatRelativeDay(atMs, Date.now())}, ${formatTimeOfDay(atMs)}`;
-  return joinNonEmpty([candidateName(recording), when, recording.level, `${recording.minutes} min`], " · ");
+  return joinNonEmpty([candidateName(recording), when, `${recording.minutes} min`], " · ");
 }

@@ -76,3 +76,12 @@ test("explains a wrong choice, and names an approach's flaw only after its follo
     expect(nextBranch(answered, roundOf(answered.events))).toBeNull();
   }
 });
+
+test("an unlisted approach gets the model answer at once, unless an interviewer leads", () => {
+  const { dive, recording } = topics[0] ?? expect.unreachable();
+  const lastTurn = (start: Recording) => transcriptOf(choose(start, "Something else")).at(-1)?.text;
+  expect(lastTurn(recording)).toContain(dive.answer.join("\n"));
+  const led = appendSteps(recording, { type: "lead", isLed: true });
+  expect(lastTurn(led)).toBe("Something else");
+  expect(JSON.stringify(dueChoice(led))).not.toContain(dive.answer[0]);
+});

@@ -1,8 +1,11 @@
+import { limits } from "#src/core/design/limits.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, minBy } from "#src/core/util/collections.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
+import { timesAsked } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type FollowUpQuestion, formatCandidateAnswer, probeIdOf } from "../round/follow-up-question.ts";
+import type { Round } from "../round/interview-round.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
 import { deepDivesOf, hasBranches } from "./deep-dive-state.ts";
 
@@ -25,6 +28,26 @@ export const deepDiveIdOf = ({ id }: FollowUpQuestion): string | undefined =>
 
 export const isApproach = (question: FollowUpQuestion): boolean => probeIdOf(question) === "approach";
 
+const unlistedName = "Something else";
+
+/** Returns true if the candidate picked none of a topic's listed approaches. */
+export function isUnlisted(question: QuestionState | undefined): boolean {
+  if (!question?.answered || !isApproach(question.asked)) return false;
+  return formatCandidateAnswer(question.asked, question.answered) === unlistedName;
+}
+
+/** Returns the interviewer's reply to an unlisted approach, or an empty string. */
+export const unlistedReply = (question: QuestionState): string => (isUnlisted(question) ? question.asked.worked : "");
+
+const admission =
+  /^(?:(?:sorry|honestly|hm+|um+)\W+)?(?:i(?:'m| am| have)? )?(?:really )?(?:do ?n[o']?t (?:really )?know|no (?:idea|clue)|not sure|dunno|idk|pass|skip)(?:\W+(?:sorry|this(?: one)?|that))?\W*$/i;
+
+/** Returns true if the whole answer says that the candidate doesn't know. */
+export function admitsNotKnowing(prompt: QuestionState | undefined): boolean {
+  const value = prompt?.answered?.value;
+  return value === null || (typeof value === "string" && admission.test(value.trim().replaceAll("’", "'")));
+}
+
 export function proseQuestion(id: string, text: string): FollowUpQuestion {
   return { ...shared, id, text, answer: { type: "words" } };
 }
@@ -34,43 +57,55 @@ export const deepDiveQuestion = ({ id, prompt }: DeepDive): FollowUpQuestion =>
 
 /** Returns the question that follows the candidate's latest answer in a deep dive, or null if none is due. */
 export function nextBranch(
-  { id: seed, question }: Pick<Recording, "id" | "question">,
-  round: PromptState,
+  recording: Pick<Recording, "id" | "question" | "seenQuestions">,
+  round: Round,
 ): FollowUpQuestion | null {
-  const due = deepDivesOf(question)
+  const due = deepDivesOf(recording.question)
     .filter(hasBranches)
     .flatMap((dive) => {
       const { prompt, approach, followUp } = deepDiveProgress(round, dive.id);
       if (!prompt?.answered || followUp) return [];
-      if (!approach) return approachQuestion(dive, seed);
+      if (!approach) return approachQuestion(dive, recording.id, prompt, round.isLed);
       if (!approach.answered) return [];
-      return followUpQuestion(dive, formatCandidateAnswer(approach.asked, approach.answered), seed) ?? [];
+      return followUpQuestion(dive, formatCandidateAnswer(approach.asked, approach.answered), recording) ?? [];
     });
   return due[0] ?? null;
 }
 
-function approachQuestion({ id, options, hints }: DeepDive, seed: string): FollowUpQuestion {
-  const approaches: DeepDive["options"] = [...shuffle(options, seed), { name: "Something else", tradeoff: "" }];
+/** In a live interview, the model answer stays with the interviewer, who can rate an unlisted approach. */
+function approachQuestion(dive: DeepDive, seed: string, prompt: QuestionState, isLed: boolean): FollowUpQuestion {
+  const approaches = shuffle(dive.options, seed);
+  const reply = [
+    "I can't assess an unlisted approach, so it earns no credit. Here's the model answer.",
+    ...dive.answer,
+  ];
   return {
     ...shared,
-    id: `approach ${id}`,
-    text: "Which approach is closest to yours?",
+    id: `approach ${dive.id}`,
+    text: admitsNotKnowing(prompt) ? "Which approach would you try?" : "Which approach is closest to yours?",
     answer: {
       type: "choice",
-      options: approaches.map(({ name }) => name),
+      options: [...approaches.map(({ name }) => name), unlistedName],
       right: approaches.flatMap(({ flaw }, index) => (flaw === undefined ? index : [])),
     },
-    feedback: approaches.map(({ flaw, tradeoff }) => flaw ?? tradeoff),
-    idea: hints.solution,
+    feedback: [...approaches.map(({ flaw, tradeoff }) => flaw ?? tradeoff), "An unlisted approach earns no credit."],
+    worked: isLed ? "" : reply.join("\n").slice(0, limits.textFieldLength),
+    idea: dive.hints.solution,
   };
 }
 
 /** An approach's flaw follows the feedback, because it would give the answer away. */
-function followUpQuestion(dive: DeepDive, approachName: string, seed: string): FollowUpQuestion | null {
+function followUpQuestion(
+  dive: DeepDive,
+  approachName: string,
+  recording: Pick<Recording, "id" | "seenQuestions">,
+): FollowUpQuestion | null {
   const approach = dive.options.find(({ name }) => name === approachName);
-  const branch = approach?.followUp ?? dive.followUp;
+  // The topic's own follow-up suits any approach, so it replaces one that an earlier attempt had.
+  const branches = [approach?.followUp, dive.followUp].filter((one) => one !== undefined);
+  const branch = minBy(branches, ({ asks }) => timesAsked(recording, asks));
   if (branch === undefined) return null;
-  const choices = shuffle([branch.right, ...branch.wrong], seed);
+  const choices = shuffle([branch.right, ...branch.wrong], recording.id);
   return {
     ...shared,
     id: `branch ${dive.id}`,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import {
   appendDeepDive,
+  appendScope,
   appendSketch,
   right,
   startWithModelAnswer,
@@ -14,7 +15,7 @@ import { summarizeInterview } from "../rubric/summarize-interview.ts";
 import { findChanges, findWeakness, practiceQuestions, suggestQuestion } from "./progress.ts";
 
 const finish = (recording: Recording) => summarizeInterview(recording, analyzeRecording(recording));
-const started = await startWithModelAnswer();
+const started = appendScope(await startWithModelAnswer());
 const poorDesign = finish(appendDeepDive(appendSketch(started, "poor"), right, right));
 const poorAnswer = finish(appendDeepDive(appendSketch(started, "textbook"), right, wrong));
 
@@ -29,10 +30,10 @@ test.each([true, false])("ignores checks that are unchanged or new (met: %s)", (
   expect(findChanges({ ...poorDesign, items: [] }, poorAnswer, isMet)).toEqual([]);
 });
 
-test("the weakness comes from the misses that block the next level", () => {
+test("the weakness comes from the misses in the next steps", () => {
   expect(findWeakness(poorAnswer)).toEqual({ dimension: "reasons", reason: "Work on trade-offs next." });
   expect(findWeakness(poorDesign)?.dimension).toMatch(/scale|structure|data/);
-  expect(findWeakness({ ...poorDesign, gaps: [] })).toBeNull();
+  expect(findWeakness({ ...poorDesign, nextSteps: [] })).toBeNull();
 });
 
 test.each(dimensions)("every level has two questions for %s", (dimension) => {

@@ -1,13 +1,30 @@
 import { groupBy, maxBy, minBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import type { Dimension, Level } from "../questions/question.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import type { Dimension, Level, Question } from "../questions/question.ts";
 import { type QuestionEntry, questionEntries } from "../questions/question-catalog.ts";
 import { dimensionTitles } from "../round/assessment.ts";
+import { deepDiveStep } from "../round/step-state.ts";
+import type { AreaScore } from "../rubric/areas.ts";
 import { mergeByCause, type ReviewItem } from "../rubric/review-item.ts";
 import type { InterviewSummary } from "../rubric/summarize-interview.ts";
+import { conceptsOf, deepDiveConcepts, easiestFirst } from "./concepts.ts";
 
 export interface Weakness {
   readonly dimension: string;
+  /** Set if the miss is a deep dive of a built-in question. */
+  readonly concept?: string;
+  readonly reason: string;
+}
+
+/** The part of a review that the Practice page shows. */
+export interface InterviewResult {
+  readonly scores: readonly AreaScore[];
+  readonly weakness: Weakness | null;
+}
+
+export interface Suggestion {
+  readonly entry: QuestionEntry;
   readonly reason: string;
 }
 
@@ -21,23 +38,58 @@ export const practiceQuestions: Readonly<Record<string, readonly string[]>> = {
   reasons: ["rate-limiter", "autocomplete", "social-feed", "cache-levels", "stock-exchange"],
 } satisfies Partial<Record<Dimension, readonly string[]>>;
 
-/** Returns the dimension with the most misses that block the next level, or null if there are none. */
-export function findWeakness({ gaps }: InterviewSummary): Weakness | null {
-  const missed = mergeByCause(gaps.flatMap(({ items }) => items)).filter(({ isMet }) => isMet === false);
-  const byDimension = groupBy(missed, (item) => item.dimension);
-  const [dimension] = maxBy(byDimension, ([, items]) => items.length) ?? [];
-  return dimension ? { dimension, reason: `Work on ${dimensionTitles[dimension].toLowerCase()} next.` } : null;
+export function toResult(summary: InterviewSummary, question: Question): InterviewResult {
+  const scores = summary.areas.map(({ id, met, total, isSkipped }) => ({ id, met, total, isSkipped }));
+  return { scores, weakness: findWeakness(summary, question) };
 }
 
-/** Returns the least practiced question for the weakness at this level. `attemptedIds` is newest first. */
+/**
+ * Returns the dimension with the most misses, or a missed deep dive if no dimension has several. Every question
+ * practices scope, so scope comes last.
+ */
+function findWeakness({ nextSteps }: InterviewSummary, question: Question): Weakness | null {
+  const missed = mergeByCause(nextSteps.flatMap(({ items }) => items)).filter(({ isMet }) => isMet === false);
+  const concepts = Object.entries(deepDiveConcepts[question.id] ?? {});
+  const conceptOf = (item: ReviewItem) => concepts.find(([id]) => deepDiveStep(id) === item.id)?.[1];
+  const deepDives = missed.flatMap((item) => {
+    const concept = conceptOf(item);
+    const reason = `You missed “${item.title}” in ${question.title}.`;
+    return concept === undefined ? [] : { weight: 1.5, weakness: { dimension: item.dimension, concept, reason } };
+  });
+  const checks = missed.filter((item) => conceptOf(item) === undefined);
+  const dimensions = [...groupBy(checks, (item) => item.dimension)].map(([dimension, { length }]) => {
+    const subject = dimensionTitles[dimension].toLowerCase();
+    const reason = `You missed ${formatQuantity(length, "check")} on ${subject} in ${question.title}.`;
+    return { weight: dimension === "scope" ? 0 : length, weakness: { dimension, reason } };
+  });
+  return maxBy([...deepDives, ...dimensions], ({ weight }) => weight)?.weakness ?? null;
+}
+
+/**
+ * Returns the least practiced question for the last attempt's weakness, preferring this level and then the easiest.
+ * `attemptedIds` is newest first.
+ */
 export function suggestQuestion(
-  { dimension }: Weakness,
+  weakness: Weakness | null,
   level: Level,
   attemptedIds: readonly string[],
-): QuestionEntry | undefined {
-  const entries = practiceQuestions[dimension]?.flatMap((id) => itemById(questionEntries, id) ?? []) ?? questionEntries;
-  const eligible = entries.filter(({ id, levels }) => levels.includes(level) && id !== attemptedIds[0]);
-  return minBy(eligible, (entry) => attemptedIds.filter((id) => id === entry.id).length);
+): Suggestion | undefined {
+  const others = listQuestionsFor(weakness).filter(({ id }) => id !== attemptedIds[0]);
+  const atLevel = others.filter(({ levels }) => levels.includes(level));
+  const countAttempts = ({ id }: QuestionEntry): number => attemptedIds.filter((other) => other === id).length;
+  const entry = minBy(atLevel.length > 0 ? atLevel : others, countAttempts);
+  if (entry === undefined) return undefined;
+  if (weakness !== null) return { entry, reason: weakness.reason };
+  if (attemptedIds.length === 0) return { entry, reason: "A good first question: it's small, and often asked." };
+  const isNew = countAttempts(entry) === 0;
+  return { entry, reason: isNew ? "You haven't tried this question yet." : "You've practiced this question least." };
+}
+
+function listQuestionsFor(weakness: Weakness | null): readonly QuestionEntry[] {
+  const all = questionEntries.toSorted(easiestFirst);
+  const { concept, dimension = "" } = weakness ?? {};
+  if (concept !== undefined) return all.filter((entry) => conceptsOf(entry).includes(concept));
+  return practiceQuestions[dimension]?.flatMap((id) => itemById(questionEntries, id) ?? []) ?? all;
 }
 
 /** Returns the checks whose result changed to `isMet`. A check counts only if both attempts assessed it. */

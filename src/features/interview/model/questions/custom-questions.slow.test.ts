@@ -109,7 +109,7 @@ test("the AI review has every route, omits private notes, and keeps the candidat
     { type: "mark", dimension: "data", step: 1, proposed: null, words: "Secret", isPrivate: true },
   );
   const text = writeAiReview({ recording, analysis: analyzeRecording(recording) });
-  expect(text).toMatch(/hotel reservation.*journey .*API -> PostgreSQL.*Speed.*Say staff.*Level reached/s);
+  expect(text).toMatch(/hotel reservation.*journey .*API -> PostgreSQL.*Speed.*Say staff.*Computed results/s);
   expect(text).toContain("Are pets allowed");
   expect(text).not.toContain("Secret");
   expect(text.replace(/^(`{3,})text\n.*?\1/gms, "")).not.toContain("Say staff");
@@ -125,5 +125,5 @@ test("the AI review's routes omit the calls that their journey never reaches", a
 
 test("a topic without a fact leaves the choice to the candidate", async () => {
   const recording = appendSteps(await answerPrompt([], "Users -> api"), { type: "topic", topic: "load" });
-  expect(transcriptOf(recording).at(-1)?.text).toContain("up to you");
+  expect(transcriptOf(recording).at(-1)?.text).toBe("The prompt doesn't say. Write down what you assume.");
 });

@@ -51,7 +51,7 @@ export interface ReportRequest {
   /** Null if the question has no reference design. */
   readonly comparison: ReferenceComparison | null;
   readonly logos?: Logos | undefined;
-  readonly hidesLevel?: boolean;
+  readonly hidesRatings?: boolean;
 }
 
 /** Uses the interview date as the report date so that a recording always produces the same report. */
@@ -60,13 +60,13 @@ export function buildInterviewReport({
   analysis,
   comparison,
   logos,
-  hidesLevel,
+  hidesRatings,
 }: ReportRequest): ReportDocument {
-  const { question, level, startedAt, people, events } = recording;
+  const { question, startedAt, people, events } = recording;
   const round = roundOf(events);
   const endMs = endTimeOf(events);
   const designAt = createReplay(recording);
-  const summary = summarizeInterview(recording, analysis, hidesLevel);
+  const summary = summarizeInterview(recording, analysis, hidesRatings);
   const title = `Interview: ${question.title}`;
   const writtenOn = startedAt.slice(0, 10);
   const candidateName = people.find(({ role }) => role === "candidate")?.name ?? "";
@@ -93,7 +93,7 @@ export function buildInterviewReport({
     writtenOn,
     blocks: [
       heading(1, title, "top"),
-      lead("subtitle", joinNonEmpty([candidateName, level, length, writtenOn], " · ")),
+      lead("subtitle", joinNonEmpty([candidateName, length, writtenOn], " · ")),
       ...text(question.asks),
       ...summaryBlocks(summary),
       heading(2, "Final design"),

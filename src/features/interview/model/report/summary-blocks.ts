@@ -8,43 +8,41 @@ import { apiSection, dataModelSection } from "#src/io/report/sections/data-model
 import { transcriptOf, verdictLabels } from "../conversation/transcript.ts";
 import type { Question } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
-import { listSections, sourceLabels } from "../rubric/review-item.ts";
+import { areaTitles, formatScores, formatTally } from "../rubric/areas.ts";
+import { formatGivenLevel } from "../rubric/given-level.ts";
+import { sourceLabels } from "../rubric/review-item.ts";
 import type { InterviewSummary } from "../rubric/summarize-interview.ts";
 import type { ReferenceComparison } from "./compare-with-reference.ts";
 
 const formatResult = (isMet: boolean | null): string => (isMet === null ? "Not assessed" : isMet ? "Met" : "Not met");
 
-export function summaryBlocks({ label, explanation, basis, criteria, nextSteps }: InterviewSummary): Blocks {
+export function summaryBlocks({ areas, basis, givenLevels, nextSteps }: InterviewSummary): Blocks {
   return [
-    lead("verdict", `Level reached: ${label}`),
-    ...text(explanation),
+    lead("verdict", formatScores(areas)),
+    ...givenLevels.flatMap((given) => text(formatGivenLevel(given))),
     lead("subtitle", basis),
     ...titled(
       2,
       "Next steps",
       list(nextSteps.map(({ change, why, where }) => [strong(change), ` ${why} Where: ${where}.`])),
     ),
-    ...titled(
-      2,
-      "Level criteria",
-      table(
-        ["Level", "Criterion", "Result"],
-        criteria.map(({ level, title, isMet }) => [capitalize(level), title, formatResult(isMet)]),
-      ),
-    ),
   ];
 }
 
 export function evidenceBlocks(summary: InterviewSummary): Blocks {
-  const sections = listSections(summary.items).flatMap(({ title, tally, items }) => {
-    const rows = items.map((item) => [
+  const sections = summary.areas.flatMap((area) => {
+    const rows = area.items.map((item) => [
       item.title,
       formatResult(item.isMet),
       item.isMet === null ? "" : sourceLabels[item.source],
       item.when,
       item.evidence.replaceAll("\n", " "),
     ]);
-    return titled(3, `${title}: ${tally}`, table(["Check", "Result", "Source", "Time", "Details"], rows));
+    return titled(
+      3,
+      `${areaTitles[area.id]}: ${formatTally(area)}`,
+      table(["Check", "Result", "Source", "Time", "Details"], rows),
+    );
   });
   return titled(2, "Evidence", sections);
 }
@@ -89,7 +87,7 @@ export function referenceScopeBlocks({ answer }: Question): Blocks {
   if (answer === undefined) return [];
   const requirements = [...answer.functional.map((feature) => feature.text), ...answer.nonFunctional];
   const api = answer.api.map((endpoint) => [endpointName(endpoint), endpoint.summary]);
-  const entities = answer.entities.map(({ name, key, fields, store }) => [name, key, fields.join(", "), store]);
+  const entities = (answer.entities ?? []).map(({ name, key, fields, store }) => [name, key, fields.join(", "), store]);
   return [
     ...titled(2, "Reference requirements", list(requirements)),
     ...titled(3, "Out of scope", list(answer.nonGoals)),

@@ -30,6 +30,8 @@ export interface Assessment {
   readonly supposed?: readonly ScenarioEffect[];
   /** True if the candidate took the hint that gives the solution. */
   readonly isForfeited?: boolean;
+  /** True if the candidate had the chance, and made no attempt. */
+  readonly isSkipped?: boolean;
   /** The question whose answer an interviewer can rate. */
   readonly asked?: FollowUpQuestion;
 }

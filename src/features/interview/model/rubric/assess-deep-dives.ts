@@ -1,24 +1,19 @@
 import { findById } from "#src/core/util/collections.ts";
-import { deepDiveProgress, deepDiveQuestion } from "../deep-dives/branches.ts";
+import { admitsNotKnowing, deepDiveProgress, deepDiveQuestion, isUnlisted } from "../deep-dives/branches.ts";
 import { assessAnswer, findRating } from "../follow-ups/assess-follow-ups.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
 import type { Recording } from "../recording/recording.ts";
-import { type Assessment, allMet } from "../round/assessment.ts";
+import { allMet, type Check } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";
 import { deepDiveStep } from "../round/step-state.ts";
+import { type DraftItem, unlistedCause } from "./review-item.ts";
 
-/** A topic takes a sound approach and a right follow-up, or else an interviewer's rating. */
-export function assessDeepDive(recording: Recording, round: Round, dive: DeepDive): Assessment {
-  const { prompt, approach, followUp } = deepDiveProgress(round, dive.id);
-  const started = prompt ?? findById(round.startedDeepDives, dive.id);
+/** A topic takes a listed, sound approach and a right follow-up, or else an interviewer's rating. */
+export function assessDeepDive(recording: Recording, round: Round, dive: DeepDive): DraftItem {
+  const started = deepDiveProgress(round, dive.id).prompt ?? findById(round.startedDeepDives, dive.id);
   const asked = deepDiveQuestion(dive);
-  const graded = approach ? [approach, followUp] : [prompt];
-  const answers = graded.flatMap((question) => (question ? assessAnswer(recording, question) : []));
-  const miss = answers.find(({ isMet }) => isMet === false);
   const rating = findRating(recording, asked);
-  const unread = rating
-    ? "An interviewer rated your answer."
-    : "Your own words count only if an interviewer rates them.";
+  const check = checkAnswers(recording, round, dive);
   return {
     id: deepDiveStep(dive.id),
     phase: "deepen",
@@ -26,12 +21,34 @@ export function assessDeepDive(recording: Recording, round: Round, dive: DeepDiv
     from: "senior",
     title: dive.title,
     source: "computed",
-    isMet: miss || followUp ? allMet(answers) : null,
-    evidence: (miss ?? answers[1])?.evidence ?? (started ? unread : "You didn't reach this topic."),
-    advice: miss?.asked?.idea ?? dive.followUp?.idea ?? dive.hints.solution,
     at: [],
     asked,
-    ...(started && { atMs: started.atMs }),
+    ...check,
+    ...(started ? { atMs: started.atMs } : { isSkipped: true, evidence: "You didn't reach this topic." }),
+    ...(rating && check.isMet === null && { evidence: "An interviewer rated your answer." }),
     ...rating,
+  };
+}
+
+function checkAnswers(recording: Recording, round: Round, dive: DeepDive): Check {
+  const { prompt, approach, followUp } = deepDiveProgress(round, dive.id);
+  if (admitsNotKnowing(prompt))
+    return { isMet: false, evidence: "You said that you didn't know.", advice: dive.hints.solution };
+  const graded = approach ? [!isUnlisted(approach) && approach, followUp] : [prompt];
+  const answers = graded.flatMap((question) => (question ? assessAnswer(recording, question) : []));
+  const advice = dive.followUp?.idea ?? dive.hints.solution;
+  const miss = answers.find(({ isMet }) => isMet === false);
+  if (miss) return { isMet: false, evidence: miss.evidence, advice: miss.asked?.idea ?? advice };
+  if (isUnlisted(approach))
+    return {
+      isMet: null,
+      evidence: "You chose “Something else”, which Plimsoll can't assess.",
+      advice: "Compare your own approach with the model answer.",
+      cause: unlistedCause,
+    };
+  return {
+    isMet: followUp ? allMet(answers) : null,
+    evidence: answers[1]?.evidence ?? "Your own words count only if an interviewer rates them.",
+    advice,
   };
 }

@@ -15,7 +15,7 @@ import type { Round } from "../round/interview-round.ts";
 import { minuteOf } from "../round/phases.ts";
 import { formatRecovery, hasPassCriteria, type ThrownCurveball } from "../round/prompt-state.ts";
 import { requirementChangeDimension } from "../round/requirement-changes.ts";
-import { type DraftItem, unconfirmedCause } from "./review-item.ts";
+import { type DraftItem, noDesignCause, unconfirmedCause } from "./review-item.ts";
 
 /** The journey's ID completes the ID of the item that checks whether its requests succeed. */
 export const journeyItemPrefix = conditionItem("common answered-");
@@ -59,7 +59,7 @@ function assessCondition({ level, question }: Recording, condition: ConditionHis
     advice: result.holds === null ? "" : advice,
     at: result.at,
     supposed: result.supposed ?? [],
-    when: appliesAtLevel(from, level) || sinceMs !== null ? since : `required at ${from} level`,
+    when: appliesAtLevel(from, level) || sinceMs !== null ? since : "optional",
     ...definedFields({ cause: result.cause }),
     ...(sinceMs !== null && { atMs: sinceMs }),
     ...(sinceMs === 0 && { standing: "given" }),
@@ -67,7 +67,7 @@ function assessCondition({ level, question }: Recording, condition: ConditionHis
 }
 
 function describeNoAttempt({ question }: Recording): Partial<DraftItem> {
-  const shared = { isMet: null, cause: "no design", at: [] } as const;
+  const shared = { isMet: null, isSkipped: true, cause: noDesignCause, at: [] } as const;
   return question.kind === "repair"
     ? {
         ...shared,

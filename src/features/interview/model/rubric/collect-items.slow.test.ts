@@ -86,7 +86,7 @@ test("evidence gives the minute from which each condition was met until the end"
   expect(withId(evidence, "condition counted-later")?.when).toBe(`since minute ${minuteOfStep(/^Added Click/)}`);
   expect(withId(evidenceOf(appendSteps(empty, threeBoxes)), "condition cache-fails")).toMatchObject({
     isMet: false,
-    when: "required at staff level",
+    when: "optional",
   });
   expect(withId(evidence, "number disk")).toMatchObject({
     isMet: false,

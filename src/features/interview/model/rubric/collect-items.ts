@@ -3,11 +3,12 @@ import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
-import { assessAnswer } from "../follow-ups/assess-follow-ups.ts";
+import { assessAnswer, hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import { isForfeited } from "../hints/hints.ts";
 import { appliesAtLevel, type Dimension, type Phase } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { eventsOf } from "../round/events.ts";
+import { isGapQuestion } from "../round/follow-up-question.ts";
 import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
 import { minuteOf } from "../round/phases.ts";
 import { assessScope } from "../steps/assess-scope.ts";
@@ -37,7 +38,10 @@ const kindsByIdPrefix: ReadonlyMap<string, ReviewItem["kind"]> = new Map([
 /** An interview in progress is assessed up to its last event. */
 export function collectItems(recording: Recording, analysis: RecordingAnalysis): readonly ReviewItem[] {
   const round = roundOf(recording.events);
-  const followUps = [...round.questions.values()].filter(({ asked }) => !deepDiveIdOf(asked) && !isPrediction(asked));
+  const followUps = [...round.questions.values()]
+    .filter(({ asked }) => !deepDiveIdOf(asked) && !isPrediction(asked))
+    // A solo candidate answers a gap on the canvas, so the diagram's checks have the result.
+    .filter(({ asked }) => !isGapQuestion(asked) || hadInterviewer(recording));
   const scope = assessScope(recording, round, analysis.isAttempted);
   const drafts: readonly DraftItem[] = [
     // Whether a question came early can't be decided if no design followed it.

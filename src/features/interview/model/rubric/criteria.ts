@@ -1,21 +1,25 @@
 import { ascending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { deepDivesOf, hasBranches } from "../deep-dives/deep-dive-state.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import { conditionItem } from "../hints/hints.ts";
 import {
   appliesAtLevel,
-  hasOwnJourneys,
   isCandidateCopy,
+  isOwnPrompt,
   type Level,
   levels,
   type Question,
 } from "../questions/question.ts";
+import { entitiesOf } from "../questions/question-entities.ts";
 import type { Recording } from "../recording/recording.ts";
 import { allMet, type ReviewArea } from "../round/assessment.ts";
 import { usesForms } from "../steps/scope-notes.ts";
+import type { Area } from "./areas.ts";
 import { journeyItemPrefix } from "./assess-design.ts";
-import { countResults, isDeepDive, isPending, type ReviewItem } from "./review-item.ts";
+import { countResults, isDeepDive, isPending, type ReviewItem, unlistedCause } from "./review-item.ts";
+import type { InterviewSummary } from "./summarize-interview.ts";
 
 /** Something that a level requires, in addition to the criteria of the levels below it. */
 export interface Criterion {
@@ -35,6 +39,8 @@ const definitions = {
   flaws: ["mid", "No major flaw", "fix the design's major flaw"],
   requirements: ["mid", "Basic requirements", "miss at most one basic requirement"],
   scale: ["mid", "Scales to the load", "handle the load within the SLOs"],
+  scope: ["senior", "Scope", "pass half of the scope checks"],
+  estimates: ["senior", "Estimates", "get half of the estimates right"],
   advanced: ["senior", "Every requirement", "meet every requirement"],
   failures: ["senior", "Reliability checks", "fix the design's reliability gaps"],
   depth: ["senior", "Two deep dives", "pass two deep dives out of three"],
@@ -63,9 +69,19 @@ function limitMisses(id: CriterionId, items: readonly ReviewItem[], maxMisses = 
   return met + missed === 0 ? [] : [define(id, items, met > 0 && missed <= maxMisses)];
 }
 
-export function evaluateCriteria(items: readonly ReviewItem[], recording: Recording): readonly Criterion[] {
-  const criteria = [...evaluateDesignCriteria(items, recording), ...evaluateDepthCriteria(items, recording)];
-  return criteria.sort(ascending(({ level }) => levels.indexOf(level)));
+/** Only the released JSON format has a computed level. A review shows the areas that were measured. */
+export function evaluateCriteria({ items, areas }: InterviewSummary, recording: Recording): readonly Criterion[] {
+  return [
+    ...areas.flatMap(evaluateScopeCriterion),
+    ...evaluateDesignCriteria(items, recording),
+    ...evaluateDepthCriteria(items, recording),
+  ].sort(ascending(({ level }) => levels.indexOf(level)));
+}
+
+/** Returns no criterion if the question has no such checks. */
+function evaluateScopeCriterion({ id, met, total, items }: Area): readonly Criterion[] {
+  if ((id !== "scope" && id !== "estimates") || items.length === 0) return [];
+  return [{ ...define(id, items, total === 0 ? null : 2 * met >= total), area: "problem-navigation" }];
 }
 
 function evaluateDesignCriteria(items: readonly ReviewItem[], { question }: Recording): readonly Criterion[] {
@@ -74,7 +90,7 @@ function evaluateDesignCriteria(items: readonly ReviewItem[], { question }: Reco
     conditions.filter((item) => ids.includes(classifyCondition(item, question)));
   const [journeys, flaws] = [select("journeys"), conditions.filter(({ capsLevel }) => capsLevel)];
   // For a custom prompt, the journeys and their SLOs are the requirements.
-  const hasRequirements = hasOwnJourneys(question) || question.expects.length + (question.data?.length ?? 0) > 0;
+  const hasRequirements = isOwnPrompt(question) || question.expects.length + entitiesOf(question).length > 0;
   return [
     journeys.length === 0 ? unavailable("journeys") : define("journeys", journeys, allMet(journeys)),
     ...limitMisses("flaws", flaws),
@@ -100,7 +116,7 @@ function classifyCondition({ id, dimension, from }: ReviewItem, question: Questi
     : "advanced";
 }
 
-/** A full interview has this many deep dives, and as many failure events. */
+/** Senior level counts this many deep dives, and as many failure events. */
 const plannedTurns = 3;
 
 function evaluateDepthCriteria(items: readonly ReviewItem[], recording: Recording): readonly Criterion[] {
@@ -116,7 +132,7 @@ function evaluateDepthCriteria(items: readonly ReviewItem[], recording: Recordin
   // A solo candidate can keep asking for more, so later turns don't count. Otherwise, guessing would pay off.
   const counted = (turns: readonly ReviewItem[]): readonly ReviewItem[] =>
     turns
-      .filter(({ isMet }) => isMet !== null)
+      .filter(({ isMet, cause }) => isMet !== null || cause === unlistedCause)
       .sort(ascending(({ atMs }) => atMs))
       .filter(({ source }, index) => index < plannedTurns || isLed || source === "interviewer");
   return [
@@ -129,14 +145,21 @@ function evaluateDepthCriteria(items: readonly ReviewItem[], recording: Recordin
   ].map((criterion) => ({ ...criterion, area: "technical-depth" }));
 }
 
+/** An unlisted approach counts as a miss here, so that it never earns a higher level than a flawed one. */
+function countTurns(turns: readonly ReviewItem[]): ReturnType<typeof countResults> {
+  return countResults(
+    turns.map((turn) => (turn.cause === unlistedCause ? { ...turn, isMet: turn.isMet === true } : turn)),
+  );
+}
+
 /** Returns null until `minCount` turns have the same result. */
 function passesMost(turns: readonly ReviewItem[], minCount: number): boolean | null {
-  const { met, missed } = countResults(turns);
+  const { met, missed } = countTurns(turns);
   return Math.max(met, missed) < minCount ? null : met > missed;
 }
 
 function passesAll(turns: readonly ReviewItem[]): boolean | null {
-  const { met, missed } = countResults(turns);
+  const { met, missed } = countTurns(turns);
   return missed === 0 && (met >= plannedTurns || null);
 }
 
@@ -160,4 +183,14 @@ export function findLevel(criteria: readonly Criterion[]): LevelResult {
     return { level, gaps, label: isUndecided ? `At least ${level}` : capitalize(level) };
   }
   return { level: "staff", label: "Staff", gaps: [] };
+}
+
+export function explainLevel({ gaps }: LevelResult): string {
+  const next = gaps[0]?.level;
+  if (next === undefined) return "The criteria of every level are met.";
+  const goals = joinWithAnd(gaps.flatMap(({ goal }) => goal || []));
+  if (gaps.some(({ isMet }) => isMet === false)) return `To reach ${next}, ${goals}.`;
+  if (gaps.some(({ goal }) => goal === "")) return `This question doesn't have the checks that ${next} level requires.`;
+  const pending = gaps.flatMap(({ items }) => items).find(isPending);
+  return `${capitalize(next)} level is undecided. ${pending?.evidence ?? `To reach it, ${goals}.`}`;
 }

@@ -2,53 +2,88 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
-import { appliesAtLevel, type Level } from "../questions/question.ts";
-import type { Criterion } from "./criteria.ts";
-import { isDeepDive, type ReviewItem, sectionOf } from "./review-item.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import type { Gap } from "../evaluation/rank-gaps.ts";
+import { topics } from "../questions/question.ts";
+import { topicTitles } from "../round/topics.ts";
+import { type Area, type AreaId, areaOf, areaTitles } from "./areas.ts";
+import { isDeepDive, isOptional, noDesignCause, type ReviewItem, unlistedCause } from "./review-item.ts";
 
 export interface NextStep {
   readonly change: string;
   readonly why: string;
-  /** The names of the components, or else the topic or section. */
+  /** The names of the components, or else the topics or the area. */
   readonly where: string;
   /** The IDs of the components in the final design. */
   readonly at: readonly string[];
-  /** Example: "Counts toward senior level". */
-  readonly purpose: string;
-  /** All items with this root cause. */
+  /** All items with this root cause. Empty for a risk or a skipped area, which has no check. */
   readonly items: readonly ReviewItem[];
 }
 
 const minSteps = 3;
-const maxSteps = 5;
+const areaOrder: readonly AreaId[] = ["diagram", "scope", "estimates", "failures", "follow-ups"];
 
-/** Returns the design ideas that the candidate missed, one per root cause. Unfinished topics fill a short list. */
-export function findNextSteps(criteria: readonly Criterion[], practiced: Level, design: Design): readonly NextStep[] {
-  const levelOf = (item: ReviewItem): Level => criteria.find(({ items }) => items.includes(item))?.level ?? item.from;
-  const open = unique(criteria.flatMap(({ items }) => items))
-    .filter((item) => item.advice !== "" && (item.isMet === false || isUnfinished(item)))
-    .sort(ascending(({ isMet }) => Number(isMet === null)));
-  const causes = open.filter((item) => open.find((other) => haveSameCause(item, other)) === item);
-  const misses = causes.filter(
-    (item) => item.isMet === false && (item.kind !== "condition" || appliesAtLevel(item.from, practiced)),
-  );
-  // The sections take turns, so that a diagram with many flaws doesn't crowd out the deep dives.
-  const top = [...groupBy(misses, sectionOf).values()]
-    .flatMap((section) => [...section.entries()])
+const failuresStep: NextStep = {
+  change: "Continue into the deep dives, and predict what each failure does to your design.",
+  why: "The interview ended before the first failure.",
+  where: areaTitles.failures,
+  at: [],
+  items: [],
+};
+
+/** Returns every gap, one per root cause. Optional conditions and undecided checks fill a short list. */
+export function findNextSteps(
+  all: readonly ReviewItem[],
+  areas: readonly Area[],
+  diagramGaps: readonly Gap[],
+  design: Design,
+): readonly NextStep[] {
+  const isSkipped = (id: AreaId): boolean => areas.some((area) => area.id === id && area.isSkipped);
+  const open = all.filter((item) => item.isMet !== true && item.advice !== "" && areaOf(item) !== null);
+  // Nothing else matters until there's a design.
+  if (open.some(({ cause }) => cause === noDesignCause))
+    return groupSteps(open.filter(({ kind }) => kind === "condition").slice(0, 1), design);
+  const lists = areaOrder.map((id) => {
+    if (id === "failures" && isSkipped(id)) return [failuresStep];
+    const misses = open.filter((item) => areaOf(item) === id && isMiss(item));
+    const steps = groupSteps(misses, design);
+    return id === "diagram" ? withRisks(steps, diagramGaps, design) : steps;
+  });
+  // The areas take turns, so that a diagram with many flaws doesn't crowd out the others.
+  const steps = lists
+    .flatMap((list) => [...list.entries()])
     .sort(ascending(([turn]) => turn))
-    .slice(0, maxSteps);
-  const chosen = misses.filter((item) => top.some(([, other]) => other === item));
-  return unique([...chosen, ...causes])
-    .slice(0, Math.max(minSteps, chosen.length))
-    .map((item) => ({
-      ...describeStep(item, design),
-      purpose: `Counts toward ${levelOf(item)} level`,
-      items: open.filter((other) => haveSameCause(item, other)),
-    }));
+    .map(([, step]) => step);
+  const others = open.filter((item) => !isMiss(item) && (item.isMet === false || isDeepDive(item)));
+  const extras = groupSteps(others, design).filter(({ change }) => !steps.some((step) => step.change === change));
+  return [...steps, ...extras.slice(0, Math.max(isSkipped("follow-ups") ? 1 : 0, minSteps - steps.length))];
 }
 
-const isUnfinished = (item: ReviewItem): boolean =>
-  item.isMet === null && (item.kind === "condition" || isDeepDive(item));
+function isMiss(item: ReviewItem): boolean {
+  if (item.isMet === false) return !isOptional(item);
+  return item.cause === unlistedCause || (item.kind === "number" && item.isSkipped === true);
+}
+
+/** Follows the order of the gaps. A journey without a route isn't among them, and comes first. */
+function withRisks(steps: readonly NextStep[], gaps: readonly Gap[], design: Design): readonly NextStep[] {
+  const ranked = gaps.flatMap(({ id, title, advice, at, condition }): NextStep | [] => {
+    if (condition) return steps.find(({ items }) => items.some((item) => item.id === id)) ?? [];
+    return { change: firstSentence(advice), why: `${title}.`, ...locate(at, areaTitles.diagram, design), items: [] };
+  });
+  const isForfeited = ({ items }: NextStep): boolean => items.every((item) => item.isForfeited);
+  const unrouted = steps.filter((step) => !ranked.includes(step) && !isForfeited(step));
+  return unique([...unrouted, ...ranked, ...steps]);
+}
+
+function locate(ids: readonly string[], subject: string, design: Design): Pick<NextStep, "where" | "at"> {
+  const at = unique(ids).filter((id) => design.nodes.has(id));
+  return { where: at.length === 0 ? subject : formatNameList(nodeNames(design, at)), at };
+}
+
+function groupSteps(items: readonly ReviewItem[], design: Design): readonly NextStep[] {
+  const groups = groupBy(items, (item) => items.find((other) => haveSameCause(item, other)) ?? item);
+  return [...groups].map(([first, group]) => describeStep(first, group, design));
+}
 
 function haveSameCause(a: ReviewItem, b: ReviewItem): boolean {
   if (a.cause !== undefined && a.cause === b.cause) return true;
@@ -57,14 +92,28 @@ function haveSameCause(a: ReviewItem, b: ReviewItem): boolean {
 
 const firstSentence = (text: string): string => text.replace(/(?<=[.?])\s+[A-Z“"].*/s, "");
 
-/** A step is brief, because its item has the full evidence and advice. */
-function describeStep(item: ReviewItem, design: Design): Omit<NextStep, "purpose" | "items"> {
-  const at = unique(item.at).filter((id) => design.nodes.has(id));
-  const topic = isDeepDive(item) ? item.title : sectionOf(item);
+/** A step is brief, because its items have the full evidence and advice. */
+function describeStep(first: ReviewItem, items: readonly ReviewItem[], design: Design): NextStep {
+  const subject = isDeepDive(first) ? items.map(({ title }) => title).join("; ") : areaTitles[areaOf(first) ?? "scope"];
   return {
-    change: item.kind === "condition" ? firstSentence(item.advice) : item.advice,
-    why: item.kind === "curve ball" ? item.title : firstSentence(item.evidence),
-    where: at.length === 0 ? topic : formatNameList(nodeNames(design, at)),
-    at,
+    change: first.kind === "condition" ? firstSentence(first.advice) : first.advice,
+    why: explainStep(first, items),
+    ...locate(first.at, subject, design),
+    items,
   };
+}
+
+function explainStep(first: ReviewItem, items: readonly ReviewItem[]): string {
+  switch (first.kind) {
+    case "curve ball":
+      return first.title;
+    case "number":
+      return items.map(({ title, evidence }) => `${title}: ${firstSentence(evidence)}`).join(" ");
+    case "topic": {
+      const missed = topics.filter((topic) => items.some(({ id }) => id === `topic ${topic}`));
+      return `You didn't ask early about ${joinWithAnd(missed.map((topic) => topicTitles[topic].toLowerCase()))}.`;
+    }
+    default:
+      return firstSentence(first.evidence);
+  }
 }

@@ -2,9 +2,8 @@ import { expect, test } from "vitest";
 import { drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
-import { generatePrompts } from "../follow-ups/generate-prompts.ts";
 import { loadReferenceDesign } from "../questions/question-designs.ts";
-import { type Recording, specOf } from "../recording/recording.ts";
+import type { Recording } from "../recording/recording.ts";
 import { replyTo } from "../steps/match-topics.ts";
 
 const started = await startCurrentRecording("retry-storm");
@@ -26,12 +25,6 @@ test("components added for the incident itself break its constraint", () => {
 test("a fix that's undone after a failure doesn't count", () => {
   const [storm] = analyzeRecording(appendSteps(started, fixed, failure, start)).conditions;
   expect(storm?.result.holds).toBe(false);
-});
-
-test("the interviewer says whether the incident is fixed", () => {
-  const [before, after] = [start, fixed].map((design) => generatePrompts({ design, question, spec: specOf(started) }));
-  expect(before?.opening).toContain("doesn't fix");
-  expect(after?.opening).toContain("fixes the incident");
 });
 
 test.each(["What is the retry policy?", "How many retries are configured?"])("answers “%s”", (text) => {

@@ -4,7 +4,7 @@ import { type Dimension, levels } from "../questions/question.ts";
 import type { Assessment } from "../round/assessment.ts";
 import { deepDiveStep } from "../round/step-state.ts";
 
-/** An assessment with its context. The level and the next steps derive from these items. */
+/** An assessment with its context. The scores and the next steps derive from these items. */
 export interface ReviewItem extends Assessment {
   readonly kind: "condition" | "topic" | "number" | "question" | "curve ball" | "step" | "hints";
   readonly dimension: Dimension;
@@ -33,6 +33,11 @@ export const sourceLabels: Readonly<Record<Assessment["source"], string>> = {
 };
 
 export const unconfirmedCause = "unconfirmed paths";
+export const noDesignCause = "no design";
+export const unlistedCause = "unlisted approach";
+
+/** Returns true for a condition that only a harder setting of the question requires. */
+export const isOptional = ({ kind, standing }: ReviewItem): boolean => kind === "condition" && standing === "beyond";
 
 /** Returns true for a condition that waits on a route, a role, or an overload. One that doesn't apply points at nothing. */
 export const isPending = ({ kind, isMet, at, cause }: ReviewItem): boolean =>
@@ -59,30 +64,4 @@ export function mergeByCause<Item extends Mergeable>(items: readonly Item[]): re
 export function countResults(items: readonly ReviewItem[]): { readonly met: number; readonly missed: number } {
   const missed = mergeByCause(items.filter(({ isMet }) => isMet === false)).length;
   return { met: items.filter(({ isMet }) => isMet).length, missed };
-}
-
-const sectionTitles = ["Deep dives", "Failures", "Diagram", "Scope"] as const;
-
-interface Section {
-  readonly title: (typeof sectionTitles)[number];
-  /** Example: "4 of 6 passed, 1 not assessed". */
-  readonly tally: string;
-  readonly items: readonly ReviewItem[];
-}
-
-export function sectionOf({ kind, area }: ReviewItem): Section["title"] {
-  if (area === "problem-navigation") return "Scope";
-  if (area === "solution-design") return "Diagram";
-  return kind === "curve ball" ? "Failures" : "Deep dives";
-}
-
-export function listSections(all: readonly ReviewItem[]): readonly Section[] {
-  return sectionTitles.flatMap((title) => {
-    const items = mergeByCause(all.filter((item) => item.kind !== "hints" && sectionOf(item) === title));
-    const { met, missed } = countResults(items);
-    const undecided = items.filter(({ isMet }) => isMet === null).length;
-    const rest = undecided > 0 ? `, ${undecided} not assessed` : "";
-    const tally = met + missed === 0 ? "Not assessed" : `${met} of ${met + missed} passed${rest}`;
-    return items.length === 0 ? [] : { title, items, tally: title === "Scope" ? "Feedback only" : tally };
-  });
 }

@@ -5,10 +5,12 @@ import {
   appendDeepDive,
   appendFailure,
   appendFollowUps,
+  appendScope,
   appendSketch,
   type Chooser,
   right,
   startWithModelAnswer,
+  unlisted,
   wrong,
 } from "#tests/support/interview/answer-interview.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
@@ -27,17 +29,28 @@ import type { Recording } from "../recording/recording.ts";
 import { renderCompactDiagram } from "../report/compact-diagram.ts";
 import { compareWithReference } from "../report/compare-with-reference.ts";
 import { eventsOf, type InterviewEventData } from "../round/events.ts";
-import { roundOf } from "../round/interview-round.ts";
-import { withFeatureJourneys } from "../steps/own-journeys.ts";
-import { type InterviewSummary, summarizeInterview } from "./summarize-interview.ts";
+import { withPromptJourneys } from "../steps/own-journeys.ts";
+import { formatScores } from "./areas.ts";
+import { evaluateCriteria, explainLevel, findLevel } from "./criteria.ts";
+import { levelEvent } from "./given-level.ts";
+import { summarizeInterview } from "./summarize-interview.ts";
 
-const started = await startWithModelAnswer();
+const unscoped = await startWithModelAnswer();
+const started = appendScope(unscoped);
 const reference = await loadReferenceDesign(started.question);
 
 const withDives = (recording: Recording, ...followUps: readonly Chooser[]): Recording =>
   followUps.reduce((current, choose) => appendDeepDive(current, right, choose), recording);
 const withEvents = (recording: Recording, ...predictions: readonly Chooser[]): Recording =>
   predictions.reduce((current, choose) => appendFailure(current, choose), recording);
+
+/** Adds the level of the JSON output to a summary. */
+function judge(recording: Recording, analysis: RecordingAnalysis, hidesRatings = false) {
+  const summary = summarizeInterview(recording, analysis, hidesRatings);
+  const criteria = evaluateCriteria(summary, recording);
+  const result = findLevel(criteria);
+  return { ...summary, ...result, criteria, explanation: explainLevel(result) };
+}
 
 /** Evaluates the sketch once, because later steps don't change the diagram. */
 function practice(variant: Parameters<typeof appendSketch>[1]) {
@@ -47,33 +60,111 @@ function practice(variant: Parameters<typeof appendSketch>[1]) {
     drawn,
     analysis,
     complete: withEvents(withDives(drawn, right, right), right, wrong, right),
-    summarize: (recording: Recording) => summarizeInterview(recording, analysis),
+    summarize: (recording: Recording) => judge(recording, analysis),
     compare: () => compareWithReference({ recording: drawn, analysis, reference }),
   };
 }
 
 const [textbook, poor, sink] = [practice("textbook"), practice("poor"), practice("sink")];
-const summarize = (recording: Recording) => summarizeInterview(recording, analyzeRecording(recording));
-const resultOf = ({ criteria }: InterviewSummary, id: string) => criteria.find((one) => one.id === id)?.isMet;
+const summarize = (recording: Recording) => judge(recording, analyzeRecording(recording));
+const resultOf = ({ criteria }: ReturnType<typeof judge>, id: string) => criteria.find((one) => one.id === id)?.isMet;
 
 function withFailures(failures: Readonly<Record<string, Partial<CheckResult>>>): RecordingAnalysis {
   const conditions = textbook.analysis.conditions.map((one) => ({
     ...one,
     result: { found: "", at: [], holds: !(one.id in failures), ...failures[one.id] },
   }));
-  return { ...textbook.analysis, conditions };
+  return { ...textbook.analysis, conditions, risks: [] };
 }
 
 /** Returns the level if the diagram meets every condition. */
 const labelOf = (recording: Recording, ...events: readonly InterviewEventData[]): string =>
-  summarizeInterview(appendSteps(recording, ...events), withFailures({})).label;
+  judge(appendSteps(recording, ...events), withFailures({})).label;
 const survived = withEvents(textbook.drawn, right, right, right);
 const explained = withDives(textbook.drawn, right, right, right);
 const dives = deepDivesOf(started.question);
 
-describe("level", () => {
-  test("a textbook answer reaches senior without questions or notes", () => {
-    expect(textbook.summarize(textbook.complete).label).toBe("Senior");
+const perfect = withDives(survived, right, right, right);
+const without = (recording: Recording, type: InterviewEventData["type"]): Recording => ({
+  ...recording,
+  events: recording.events.filter((event) => event.type !== type),
+});
+
+describe("areas", () => {
+  const scoresOf = (recording: Recording): string => formatScores(textbook.summarize(recording).areas);
+
+  test("a perfect attempt passes every check, and the review says that explanations weren't assessed", () => {
+    expect(scoresOf(perfect)).toMatch(
+      /^Scope (\d) of \1 · Estimates (\d) of \2 · Diagram (\d+) of \3 · Failures 3 of 3 · Follow-ups 3 of 3$/,
+    );
+    expect(textbook.summarize(perfect).basis).toContain("Explanations weren't assessed");
+  });
+
+  test("an attempt with only a diagram skips the other areas, and each has a next step", () => {
+    const { areas, nextSteps } = textbook.summarize(without(without(textbook.drawn, "topic"), "number"));
+    expect(formatScores(areas)).toMatch(
+      /^Scope skipped · Estimates skipped · .* Failures skipped · Follow-ups skipped$/,
+    );
+    const named = ["Scope", "Estimates", "Failures", dives[0]?.title];
+    expect(nextSteps.map(({ where }) => where)).toEqual(expect.arrayContaining(named));
+  });
+
+  test("an area that a live interviewer left out isn't assessed, rather than skipped", () => {
+    const led = appendSteps(without(without(textbook.drawn, "topic"), "number"), { type: "lead", isLed: true });
+    expect(scoresOf(led).match(/not assessed/g)).toHaveLength(4);
+  });
+
+  test("blank estimates and unreached topics stay in the total", () => {
+    const { numbers } = started.question;
+    const one = { type: "number", number: numbers[0]?.id ?? "", value: numbers[0]?.value ?? 0 } as const;
+    const partial = appendSteps(without(withDives(textbook.drawn, right), "number"), one);
+    expect(scoresOf(partial)).toContain(`Estimates 1 of ${numbers.length}`);
+    expect(scoresOf(partial)).toContain("Follow-ups 1 of 3");
+  });
+
+  test("an unlisted approach scores no better than an admitted flaw, and is a next step", () => {
+    const [hidden, admitted] = [unlisted, wrong].map((approach) =>
+      withDives(appendDeepDive(survived, approach, right), right, right),
+    );
+    for (const attempt of [hidden, admitted]) expect(attempt && scoresOf(attempt)).toContain("Follow-ups 2 of 3");
+    const { areas, nextSteps } = textbook.summarize(appendDeepDive(survived, unlisted, right));
+    expect(areas.at(-1)?.unassessed).toBe(1);
+    expect(nextSteps.find(({ why }) => why.includes("Something else"))?.where).toBe(dives[0]?.title);
+  });
+
+  test.each([
+    ["I do not know.", 0],
+    ["Sorry, I don’t know", 0],
+    ["no idea", 0],
+    ["I don't know the load, so I'd hand out ranges of a counter.", 1],
+    ["Pass a range of IDs to each server.", 1],
+  ])("right choices after “%s” pass %d topics", (prose, count) => {
+    const answered = withDives(survived, right);
+    const events = answered.events.map((event) =>
+      event.type === "answered" && typeof event.value === "string" ? { ...event, value: prose } : event,
+    );
+    expect(scoresOf({ ...answered, events })).toContain(`Follow-ups ${count} of 3`);
+  });
+
+  test("only an interviewer's latest choice gives a level, and it's hidden with the ratings", () => {
+    const choices = [
+      ["candidate", "staff"],
+      ["kim", "mid"],
+      ["kim", "senior"],
+      ["lee", "junior"],
+      ["lee", null],
+    ] as const;
+    const events = choices.map(([by, level], seq) => ({ ...levelEvent(level), by, seq, atMs: 9e6 }));
+    const rated = { ...perfect, events: [...perfect.events, ...events] };
+    expect(judge(rated, textbook.analysis).givenLevels).toMatchObject([{ by: "kim", level: "senior" }]);
+    expect(judge(rated, textbook.analysis, true).givenLevels).toEqual([]);
+  });
+});
+
+describe("level in JSON", () => {
+  test("a textbook answer reaches senior only with scope and estimates", () => {
+    const attempts = [textbook.complete, without(textbook.complete, "topic"), without(textbook.complete, "number")];
+    expect(attempts.map((one) => textbook.summarize(one).label)).toEqual(["Senior", "Mid", "Mid"]);
   });
 
   test("a kitchen sink doesn't reach senior, even if every other step is perfect", () => {
@@ -100,10 +191,9 @@ describe("level", () => {
     expect(labelOf(appendFailure(appendFailure(explained, right, false), right, false))).toBe("Mid");
   });
 
-  test("an unlisted approach earns full credit, and a flawed one earns none", () => {
-    const unlisted: Chooser = ({ options }) => options.indexOf("Something else");
+  test("neither an unlisted approach nor a flawed one earns credit", () => {
     const answerAll = (approach: Chooser) => dives.reduce((one) => appendDeepDive(one, approach, right), survived);
-    expect([labelOf(answerAll(unlisted)), labelOf(answerAll(wrong))]).toEqual(["Staff", "Mid"]);
+    expect([labelOf(answerAll(unlisted)), labelOf(answerAll(wrong))]).toEqual(["Mid", "Mid"]);
   });
 
   test("generated follow-ups don't replace branching topics", () => {
@@ -119,7 +209,7 @@ describe("level", () => {
     }
     const attempts = [written, rate("candidate", true), rate("kim", true), rate("kim", false)];
     expect(attempts.map((one) => labelOf(one))).toEqual(["At least mid", "At least mid", "At least senior", "Mid"]);
-    const hidden = summarizeInterview(rate("kim", false), textbook.analysis, true);
+    const hidden = judge(rate("kim", false), textbook.analysis, true);
     expect(hidden.items.filter(({ source }) => source === "interviewer")).toEqual([]);
   });
 
@@ -142,12 +232,12 @@ describe("level", () => {
     ["mid", { cached: { cause: "a" }, "counted-later": { cause: "a" } }],
     ["junior", { cached: { cause: "a" }, "counted-later": { cause: "b" } }],
   ] as const)("the level is %s if these conditions fail: %j", (level, failures) => {
-    expect(summarizeInterview(textbook.complete, withFailures(failures)).level).toBe(level);
+    expect(judge(textbook.complete, withFailures(failures)).level).toBe(level);
   });
 
   test("a requirement that waits on an unconfirmed role leaves senior undecided", () => {
     const analysis = withFailures({ cached: { holds: null, at: ["browsers"], found: "Which is the cache" } });
-    const { label, explanation } = summarizeInterview(textbook.complete, analysis);
+    const { label, explanation } = judge(textbook.complete, analysis);
     expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("Which is the cache")]);
   });
 
@@ -155,14 +245,14 @@ describe("level", () => {
     const { complete, summarize } = textbook;
     const { label, explanation } = summarize({
       ...complete,
-      question: { ...complete.question, expects: [], data: [] },
+      question: { ...complete.question, expects: [], entities: [] },
     });
     expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("doesn't have the checks")]);
   });
 
   test("a custom prompt can reach staff, and the review says that its checks are general", async () => {
     const question = { ...promptQuestion("Links", "Design a link shortener."), ...openSketch };
-    const start = withFeatureJourneys(await loadInitialDesign(question), roundOf([]), []);
+    const start = withPromptJourneys(await loadInitialDesign(question));
     const drawn = confirmAllPaths(appendDrawing({ ...started, question, start }, "Users -> lb -> api -> cassandra"));
     const failed = withEvents({ ...drawn, question: started.question }, right, right, right);
     const { label, basis } = summarize({ ...appendFollowUps(failed, 1, 1, 1), question });
@@ -171,12 +261,14 @@ describe("level", () => {
 
   test("a question with only general checks still names a miss", () => {
     const missed = withEvents(explained, wrong, wrong);
-    const { explanation } = textbook.summarize({ ...missed, question: { ...missed.question, expects: [], data: [] } });
+    const { explanation } = textbook.summarize({
+      ...missed,
+      question: { ...missed.question, expects: [], entities: [] },
+    });
     expect(explanation).toBe("To reach senior, predict and survive most failures.");
   });
 
   test("any help rules out staff, and only a solution hint costs a lower level", () => {
-    const perfect = withDives(survived, right, right, right);
     expect(labelOf(perfect, { type: "figures", shown: true })).toBe("Senior");
     const passing = withEvents(withDives(textbook.drawn, right, right, wrong), right, right, wrong);
     for (const item of [`deepen:${dives[0]?.id}`, "condition counted-later", "ball failure-1"]) {
@@ -187,7 +279,7 @@ describe("level", () => {
   });
 
   test("a repair reaches senior with follow-up answers, but stays below mid if the incident isn't fixed", async () => {
-    const opened = await startCurrentRecording("cache-stampede");
+    const opened = appendScope(await startCurrentRecording("cache-stampede"));
     const repaired = appendSteps(opened, await loadReferenceDesign(opened.question));
     const fixed = withEvents(appendFollowUps(repaired, 1, 1), right, right);
     expect(resultOf(textbook.summarize(appendFollowUps(repaired, null, null, 1, 1, 1)), "depth")).toBe(false);
@@ -197,7 +289,7 @@ describe("level", () => {
         ...one,
         result: { ...one.result, holds: index !== missed },
       }));
-      return summarizeInterview(fixed, { ...analysis, conditions }).level;
+      return judge(fixed, { ...analysis, conditions }).level;
     };
     expect([levelIfMissing(-1), levelIfMissing(0)]).toEqual(["senior", "junior"]);
   });
@@ -236,8 +328,14 @@ test("a weak chat attempt's next steps name both wrong deep dives, despite its m
 });
 
 test("without a miss, the next steps are the topics that weren't reached", () => {
-  const { nextSteps } = summarizeInterview(withDives(survived, right, right), withFailures({}));
+  const { nextSteps } = judge(withDives(survived, right, right), withFailures({}));
   expect(nextSteps.map(({ where }) => where)).toEqual(dives.slice(2, 5).map(({ title }) => title));
+});
+
+test("a risk is a next step, even if every check passes", () => {
+  const risk = { id: "risk a", title: "API can charge twice", advice: "Add a key. Store it.", at: [], cause: "a" };
+  const [first] = judge(perfect, { ...withFailures({}), risks: [risk] }).nextSteps;
+  expect(first).toMatchObject({ change: "Add a key.", why: "API can charge twice.", where: "Diagram" });
 });
 
 test("a poor answer gets next steps with different causes, and the first points to its components", () => {

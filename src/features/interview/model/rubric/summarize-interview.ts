@@ -1,73 +1,55 @@
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { capitalize } from "#src/core/util/format.ts";
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { describeCorrections } from "../evaluation/confirmations.ts";
-import { hasOwnJourneys } from "../questions/question.ts";
+import { rankGaps } from "../evaluation/rank-gaps.ts";
+import { isOwnPrompt } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
+import { type Area, measureAreas } from "./areas.ts";
 import { collectItems } from "./collect-items.ts";
-import { type Criterion, evaluateCriteria, findLevel, type LevelResult } from "./criteria.ts";
+import { type GivenLevel, listGivenLevels } from "./given-level.ts";
 import { findNextSteps, type NextStep } from "./next-steps.ts";
-import { isPending, type ReviewItem } from "./review-item.ts";
+import type { ReviewItem } from "./review-item.ts";
 
 /** The content that leads the review, the report, and the command line's output. */
-export interface InterviewSummary extends LevelResult, Pick<RecordingAnalysis, "roles"> {
-  /** The goals of the next level. */
-  readonly explanation: string;
-  /** The kinds of evidence, and any corrections. */
+export interface InterviewSummary extends Pick<RecordingAnalysis, "roles"> {
+  readonly areas: readonly Area[];
+  /** The limits of the assessment, any help that the candidate took, and any corrections. */
   readonly basis: string;
-  readonly criteria: readonly Criterion[];
+  readonly givenLevels: readonly GivenLevel[];
   readonly nextSteps: readonly NextStep[];
   readonly items: readonly ReviewItem[];
 }
 
-const basis = "Based on the diagram, deep dives, and failures. This is practice feedback, not a hiring prediction.";
-
 const customBasis =
   "A custom prompt has only the general checks, so nothing checks that the design solves this problem.";
 
-const hiddenLevel = {
-  level: null,
-  label: "Not shared",
-  explanation: "Only your interviewer sees the level.",
-  gaps: [],
-  criteria: [],
-} as const;
-
-/** `hidesLevel` also hides the interviewer's ratings, which would give the level away. */
+/** `hidesRatings` leaves out the interviewers' ratings and levels. */
 export function summarizeInterview(
-  recording: Recording,
+  full: Recording,
   analysis: RecordingAnalysis,
-  hidesLevel = false,
+  hidesRatings = false,
 ): InterviewSummary {
-  const events = recording.events.filter(({ type }) => !hidesLevel || type !== "checked");
-  const items = collectItems({ ...recording, events }, analysis);
-  const criteria = evaluateCriteria(items, recording);
-  const result = findLevel(criteria);
+  const recording = { ...full, events: full.events.filter(({ type }) => !hidesRatings || type !== "checked") };
+  const items = collectItems(recording, analysis);
+  const areas = measureAreas(items, recording);
   return {
-    ...result,
-    explanation: analysis.isAttempted
-      ? explainLevel(result)
-      : `The interview ended before the design was ${recording.question.kind === "repair" ? "changed" : "drawn"}, so there's no level yet.`,
-    basis: joinNonEmpty(
-      [basis, hasOwnJourneys(recording.question) && customBasis, ...describeCorrections(recording)],
-      " ",
-    ),
+    areas,
+    basis: describeBasis(recording, items),
+    givenLevels: listGivenLevels(recording),
     roles: analysis.roles,
-    criteria,
-    nextSteps: findNextSteps(criteria, recording.level, lastDesign(recording)),
+    nextSteps: findNextSteps(items, areas, rankGaps(analysis, recording.level), lastDesign(recording)),
     items,
-    ...(hidesLevel && hiddenLevel),
   };
 }
 
-function explainLevel({ gaps }: LevelResult): string {
-  const next = gaps[0]?.level;
-  if (next === undefined) return "The criteria of every level are met.";
-  const goals = joinWithAnd(gaps.flatMap(({ goal }) => goal || []));
-  if (gaps.some(({ isMet }) => isMet === false)) return `To reach ${next}, ${goals}.`;
-  if (gaps.some(({ goal }) => goal === "")) return `This question doesn't have the checks that ${next} level requires.`;
-  const pending = gaps.flatMap(({ items }) => items).find(isPending);
-  return `${capitalize(next)} level is undecided. ${pending?.evidence ?? `To reach it, ${goals}.`}`;
+function describeBasis(recording: Recording, items: readonly ReviewItem[]): string {
+  const explanations = items.some(({ source }) => source === "interviewer")
+    ? "Explanations weren't assessed, except for those that an interviewer rated."
+    : "Explanations weren't assessed: Plimsoll checks choices, numbers, and the diagram, but doesn't read prose.";
+  const help = items.find(({ kind, isMet }) => kind === "hints" && isMet === false);
+  return joinNonEmpty(
+    [explanations, help?.evidence, isOwnPrompt(recording.question) && customBasis, ...describeCorrections(recording)],
+    " ",
+  );
 }

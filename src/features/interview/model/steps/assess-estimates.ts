@@ -4,6 +4,7 @@ import { type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import type { Assessment } from "../round/assessment.ts";
 import { describeEstimateError, errorFactor, estimateUnitFormats, toleranceFactor } from "../round/estimates.ts";
+import { eventsOf } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { entryText } from "../round/step-state.ts";
 import { withheldPlaceholder } from "../round/topics.ts";
@@ -53,7 +54,8 @@ function beforeAnswer(recording: Recording, { id, unit, value }: Expected): Reco
 }
 
 export function assessEstimates(recording: Recording, round: Round, isAttempted: boolean): readonly Assessment[] {
-  // A note is optional, and a candidate can give an interviewer the estimate aloud.
+  // A candidate can give an interviewer the estimate aloud.
+  const isSolo = eventsOf(recording.events, "lead").length === 0;
   const isRequired = usesForms(recording) && isAttempted && !round.isLed;
   return knownNumbers(recording.question).map((expected): Assessment => {
     const unaided = estimateOf(beforeAnswer(recording, expected), expected);
@@ -70,6 +72,7 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
       title: expected.asks,
       source: "computed",
       isMet: isUndecided ? null : isClose,
+      isSkipped: isSolo && estimate === null,
       evidence: describeEstimate(estimate, expected) + caveat,
       advice: "Ask for every input of an estimate, then write out the calculation one factor at a time.",
       cause: "estimates",

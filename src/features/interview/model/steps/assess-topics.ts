@@ -16,8 +16,10 @@ export function assessTopics(recording: Recording, round: Round, isAttempted: bo
   const keyTopics = topics.filter((topic) => question.facts[topic]?.isDecisive === true);
   const commitment = findCommitment(recording);
   const before = question.kind === "repair" ? "changing the design" : "adding a data store";
-  // Until the candidate starts a design, there's still time to ask. Questions to a person aren't tracked.
-  const isDue = isAttempted && eventsOf(events, "lead").length === 0;
+  // Questions to a person aren't tracked.
+  const isSolo = eventsOf(events, "lead").length === 0;
+  // Until the candidate starts a design, there's still time to ask.
+  const isDue = isAttempted && isSolo;
   return keyTopics.map((topic): Assessment => {
     const asked = round.topics.get(topic);
     const isLate =
@@ -30,6 +32,8 @@ export function assessTopics(recording: Recording, round: Round, isAttempted: bo
       from: "mid",
       title: `You asked about ${topicTitles[topic].toLowerCase()} early`,
       isMet: asked === undefined ? (isDue ? false : null) : !isLate,
+      // A question about another topic is still an attempt to find the scope.
+      isSkipped: isSolo && round.inquiries.length === 0,
       evidence:
         asked === undefined
           ? `You didn't ask. The answer would have been: ${answer}`

@@ -1,36 +1,24 @@
-import { type ReactElement, useTransition } from "react";
+import type { ReactElement } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { useToast } from "#src/editor/widgets/toast.tsx";
-import { findChanges, suggestQuestion, type Weakness } from "#src/features/interview/model/progress/progress.ts";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
-import type { Recording } from "#src/features/interview/model/recording/recording.ts";
+import { findChanges, type Suggestion } from "#src/features/interview/model/progress/progress.ts";
+import { formatScores } from "#src/features/interview/model/rubric/areas.ts";
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
-import type { StoredInterview } from "#src/features/interview/state/ports.ts";
-import type { InterviewSetup } from "../start/interview-setup.ts";
+import type { InterviewSetup, SetupPreferences } from "../start/interview-setup.ts";
+import { useStartQuestion } from "../start/use-start-question.ts";
 import styles from "./past-interviews.module.css";
 
 interface NextQuestionProps {
-  readonly recording: Recording;
-  readonly weakness: Weakness;
-  readonly attempts: readonly StoredInterview[];
+  readonly suggestion: Suggestion;
+  readonly preferences: SetupPreferences;
   readonly onStart: (setup: InterviewSetup) => Promise<void>;
 }
 
-export function NextQuestion({ recording, weakness, attempts, onStart }: NextQuestionProps): ReactElement | null {
-  const showToast = useToast();
-  const [isStarting, startTransition] = useTransition();
-  const attemptedIds = attempts.map((attempt) => attempt.recording.question.id);
-  const entry = suggestQuestion(weakness, recording.level, attemptedIds);
-  if (entry === undefined) return null;
-  const start = async (): Promise<void> => {
-    const question = await fetchQuestion(entry.id);
-    const fail = () => showToast({ message: "Couldn't load the question. Reload the page.", tone: "over" });
-    await (question === null ? fail() : onStart({ ...recording, question, showsMetrics: false }).catch(fail));
-  };
+export function NextQuestion({ suggestion: { entry, reason }, preferences, onStart }: NextQuestionProps): ReactElement {
+  const start = useStartQuestion(onStart);
   return (
     <section className={styles["progress"]} aria-label="Next question">
-      <p>{weakness.reason}</p>
-      <Button onClick={() => isStarting || startTransition(start)}>Start “{entry.title}”</Button>
+      <p>{reason}</p>
+      <Button onClick={() => start(entry.id, preferences)}>Start “{entry.title}”</Button>
     </section>
   );
 }
@@ -39,7 +27,7 @@ export function AttemptChanges({ before, after }: Record<"before" | "after", Int
   return (
     <section className={styles["progress"]} aria-label="Since your last attempt">
       <h2>Since your last attempt</h2>
-      <p>{before.label === after.label ? "Same level" : `Level: from ${before.label} to ${after.label}`}</p>
+      <p>Last time: {formatScores(before.areas)}</p>
       {[true, false].map((isMet) => {
         const rows = findChanges(before, after, isMet).map(({ id, title }) => <li key={id}>{title}</li>);
         if (rows.length === 0) return <div key={String(isMet)}>No check {isMet ? "improved" : "got worse"}.</div>;

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
-import { isDeepDive, listSections, type ReviewItem } from "#src/features/interview/model/rubric/review-item.ts";
+import { areaTitles, formatTally } from "#src/features/interview/model/rubric/areas.ts";
+import { isDeepDive, isOptional, type ReviewItem } from "#src/features/interview/model/rubric/review-item.ts";
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { CheckList } from "../condition-results.tsx";
 import { CorrectionButton } from "../design-step/correction-button.tsx";
@@ -14,15 +15,26 @@ interface EvidenceProps {
   readonly onShow: (item: ReviewItem) => void;
 }
 
+function describeAside(item: ReviewItem): string {
+  if (isDeepDive(item)) return item.isSkipped ? "Not asked" : "Show answers";
+  return isOptional(item) ? "Optional" : "";
+}
+
 export function Evidence({ summary, isReplay, onShow }: EvidenceProps): ReactNode {
   const toRow = (item: ReviewItem): ReviewItem & { aside: string } =>
-    isReplay ? { ...item, aside: item.when } : { ...item, supposed: [], aside: isDeepDive(item) ? "Show answers" : "" };
-  return listSections(summary.items).map(({ title, tally, items }) => (
-    <details key={title} className={styles["evidence"]} aria-label={title} open={title === "Deep dives"}>
+    isReplay ? { ...item, aside: item.when } : { ...item, supposed: [], aside: describeAside(item) };
+  const areas = summary.areas.filter(({ items }) => items.length > 0);
+  return areas.map((area) => (
+    <details
+      key={area.id}
+      className={styles["evidence"]}
+      aria-label={areaTitles[area.id]}
+      open={area.id === "follow-ups"}
+    >
       <summary>
-        {title} <small>{tally}</small>
+        {areaTitles[area.id]} <small>{formatTally(area)}</small>
       </summary>
-      <CheckList rows={items.map(toRow)} onShow={onShow}>
+      <CheckList rows={area.items.map(toRow)} onShow={onShow}>
         {(item) => (
           <>
             <ItemDetails {...item} />

@@ -34,7 +34,7 @@ const reportExporters: Readonly<Record<string, (report: ReportDocument, title: s
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSessionCommands();
   const review = useReview();
-  const { recording, analysis, failure, hidesLevel } = useStore(review.store);
+  const { recording, analysis, failure, hidesRatings } = useStore(review.store);
   const [name, setName] = useState(candidateName(recording));
   const [includesPrivate, setIncludesPrivate] = useState(false);
   const [isExporting, setExporting] = useState(false);
@@ -60,7 +60,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         analysis,
         comparison,
         logos,
-        hidesLevel,
+        hidesRatings,
       });
       if (!report.ok) throw new Error(report.problem);
       await exporter(report.value, title);
@@ -95,7 +95,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
             {isExporting
               ? "Rendering diagrams…"
               : isAnalyzed
-                ? "Includes the level reached, next steps, the reference, the conversation, and the design after each phase."
+                ? "Includes the results, next steps, the reference, the conversation, and the design after each phase."
                 : (failure ?? "Evaluating the design…")}
           </p>
           {Object.entries(reportExporters).map(([label, exporter]) => (

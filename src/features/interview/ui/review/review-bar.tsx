@@ -57,10 +57,10 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
       return commands.openAsNew({ ...design, name });
     }
     async function copyForAiReview(): Promise<void> {
-      const { recording, analysis, failure, hidesLevel } = review.store.getState();
+      const { recording, analysis, failure, hidesRatings } = review.store.getState();
       if (analysis?.progress !== 1)
         throw new Error(failure ?? "The design is still being evaluated. Try again shortly");
-      const response = await review.engine.call("aiReview", { recording, analysis, hidesLevel });
+      const response = await review.engine.call("aiReview", { recording, analysis, hidesRatings });
       if (!response.ok) throw new Error(`Couldn't create the text: ${response.problem}`);
       try {
         await navigator.clipboard.writeText(response.value);

@@ -1,13 +1,15 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from "react";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
+import type { NextStep } from "#src/features/interview/model/rubric/next-steps.ts";
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { CorrectionButton } from "../design-step/correction-button.tsx";
 import { useReviewState } from "../interview-context.ts";
 import { NoteList } from "../scoring/notes.tsx";
 import { DiagramImage } from "./diagram-image.tsx";
 import { Evidence } from "./evidence.tsx";
-import { LevelCard } from "./level-card.tsx";
+import { ResultsCard } from "./results-card.tsx";
 import styles from "./review-page.module.css";
 
 interface SummaryPageProps {
@@ -23,26 +25,8 @@ export function SummaryPage({ summary, progress }: SummaryPageProps): ReactEleme
   return (
     <div className={styles["summary"]}>
       <div className={styles["column"]}>
-        <LevelCard {...summary} />
-        <section className={styles["next"]} aria-label="Next steps">
-          <h2>Next steps</h2>
-          {summary.nextSteps.length === 0 && <p>Try another question.</p>}
-          <ol>
-            {summary.nextSteps.map(({ change, why, where, at }) => (
-              <li key={change}>
-                <b>{change}</b>{" "}
-                {at.length === 0 ? (
-                  where
-                ) : (
-                  <button type="button" title="Outline in the diagram" onClick={() => setOutlined(at)}>
-                    {where}
-                  </button>
-                )}{" "}
-                · {why}
-              </li>
-            ))}
-          </ol>
-        </section>
+        <ResultsCard {...summary} />
+        <NextSteps steps={summary.nextSteps} onShow={setOutlined} />
         <Evidence summary={summary} onShow={({ at }) => setOutlined(at)} />
         {progress}
         <NoteList recording={recording} onGoTo={(_, at) => setOutlined(at)} />
@@ -56,5 +40,43 @@ export function SummaryPage({ summary, progress }: SummaryPageProps): ReactEleme
         <DiagramImage design={design} label="Final design" selected={outlined} />
       </section>
     </div>
+  );
+}
+
+interface NextStepsProps {
+  readonly steps: readonly NextStep[];
+  readonly onShow: (nodeIds: readonly string[]) => void;
+}
+
+/** The list starts with one step from each area. */
+const shortListLength = 5;
+
+function NextSteps({ steps, onShow }: NextStepsProps): ReactElement {
+  const [showsAll, setShowsAll] = useState(false);
+  return (
+    <section className={styles["next"]} aria-label="Next steps">
+      <h2>Next steps</h2>
+      {steps.length === 0 && <p>Plimsoll found no gaps in what it assessed.</p>}
+      <ol>
+        {steps.slice(0, showsAll ? undefined : shortListLength).map(({ change, why, where, at }) => (
+          <li key={change + why}>
+            <b>{change}</b>{" "}
+            {at.length === 0 ? (
+              where
+            ) : (
+              <button type="button" title="Outline in the diagram" onClick={() => onShow(at)}>
+                {where}
+              </button>
+            )}{" "}
+            · {why}
+          </li>
+        ))}
+      </ol>
+      {steps.length > shortListLength && (
+        <Button size="small" variant="quiet" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? "Show fewer" : `Show all ${steps.length}`}
+        </Button>
+      )}
+    </section>
   );
 }
