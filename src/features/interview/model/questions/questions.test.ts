@@ -1,10 +1,13 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
+import { loadModelAnswer } from "./load-model-answer.ts";
 import { type Question, sharedRoleIds, type Test } from "./question.ts";
 import { questionEntries } from "./question-catalog.ts";
 import { loadSpec } from "./question-designs.ts";
+import { entitiesOf, writersOf } from "./question-entities.ts";
 
 /** Returns every design check in an interview question, including nested ones. */
 function testsIn({ expects, curveBalls }: Question): readonly Test[] {
@@ -32,7 +35,10 @@ test.each(questionEntries)(
     const known = new Set(["any", "own", ...catalog.keys(), ...categories, ...roleIds.map((id) => `@${id}`)]);
     const effects = question.curveBalls.flatMap((curveball) => curveball.effects ?? []);
     expect(effects.flatMap(({ parts = [] }) => parts).filter((selector) => !known.has(selector))).toEqual([]);
-    expect((question.data ?? []).flatMap(({ via = [] }) => via).filter((selector) => !known.has(selector))).toEqual([]);
+    for (const { via = [], deliveries = [] } of entitiesOf(question)) {
+      const selectors = [...via, ...deliveries.flatMap(({ to }) => to)];
+      expect(selectors.filter((selector) => !known.has(selector))).toEqual([]);
+    }
     const hinted = [
       ...Object.keys(question.paths ?? {}),
       ...(question.roles ?? []).flatMap((role) => role.journeys ?? []),
@@ -46,5 +52,49 @@ test.each(questionEntries)(
       if (check.type === "finding") expect(check.none.filter((rule) => !rules.has(rule))).toEqual([]);
     }
     expect(Object.values(question.facts).filter((fact) => fact?.isDecisive === true).length).toBeGreaterThanOrEqual(1);
+  },
+);
+
+/** A sound design can serve these journeys without a data store. */
+const statelessJourneys: Readonly<Record<string, readonly string[]>> = {
+  "collaborative-editor": ["cursor"],
+  "real-time-bidding": ["sign-in"],
+  "ride-hailing": ["estimate"],
+  "self-healing": ["request"],
+  "unique-ids": ["generate", "batch"],
+};
+
+/** These entities come from outside the question's journeys. */
+const givenEntities: Readonly<Record<string, readonly string[]>> = {
+  "food-delivery": ["MenuItem"],
+  "high-traffic-web": ["Product"],
+  maps: ["Tile", "RoadSegment"],
+  "microservices-platform": ["Product", "Account"],
+  "nearby-places": ["Place", "PlaceDocument"],
+  notifications: ["Preference"],
+  "online-judge": ["Problem"],
+  "rpc-services": ["Price"],
+  "social-feed": ["Profile"],
+  "three-tier-vpc": ["Product"],
+  "video-streaming": ["Video", "Segment"],
+};
+
+const questions = await Promise.all(questionEntries.map(({ id }) => questionOf(id)));
+
+test.each(questions.filter(({ kind }) => kind === "design"))(
+  "the entities of $id cover its journeys and its API, and each has a writer unless it's given",
+  async (question) => {
+    const entities = entitiesOf(question);
+    const journeys = [...(await loadSpec(question)).journeys.keys()];
+    const users = entities.flatMap(({ writtenBy = [], readBy = [] }) => [...writtenBy, ...readBy]);
+    expect(excluding(journeys, users)).toEqual(statelessJourneys[question.id] ?? []);
+
+    const unwritten = entities.filter((entity) => writersOf(entity, question).length === 0);
+    expect(unwritten.map(({ name }) => name)).toEqual(givenEntities[question.id] ?? []);
+
+    const listed = (question.entities ?? []).filter(({ key }) => key !== undefined).map(({ name }) => name);
+    const api = (await loadModelAnswer(question.id))?.api ?? [];
+    const exposed = api.flatMap(({ entity }) => entity ?? []);
+    expect(excluding(exposed, listed)).toEqual([]);
   },
 );
