@@ -4,9 +4,9 @@ import { callAll } from "#src/core/util/listeners.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
+import { listSeen } from "#src/features/interview/model/recording/earlier-attempts.ts";
 import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
-import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
 import { planSteps } from "#src/features/interview/model/round/phases.ts";
 import { withScopeNotes } from "#src/features/interview/model/steps/scope-notes.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
@@ -146,7 +146,6 @@ async function prepareInterview(
   };
   // An interviewer's candidates all get the same curveballs, so that they can be compared.
   const earlier = hasInterviewer ? [] : await loadEarlierAttempts(recording, 10);
-  const seenCurveballs = earlier.flatMap(({ events }) => [...roundOf(events).curveballs.keys()]);
-  await persistInterview({ recording: { ...recording, seenCurveballs }, me: candidate, boardId, elapsedMs: 0 });
+  await persistInterview({ recording: { ...recording, ...listSeen(earlier) }, me: candidate, boardId, elapsedMs: 0 });
   return { id: recording.id, boardId };
 }

@@ -2,8 +2,11 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { describeNoGap, openGaps } from "#src/features/interview/model/conversation/gap-question.ts";
 import {
   findUnansweredQuestion,
+  isOpening,
+  openFollowUps,
   openTopics,
   type PromptKind,
   remainingPrompts,
@@ -11,9 +14,10 @@ import {
 import { nextCurveballs, throwCurveballEvents } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
 import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
+import type { Evaluation } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
+import { rankGaps } from "#src/features/interview/model/evaluation/rank-gaps.ts";
 import type { InterviewPrompts } from "#src/features/interview/model/follow-ups/generate-prompts.ts";
-import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { currentSpec } from "#src/features/interview/model/round/requirement-changes.ts";
@@ -44,20 +48,49 @@ export function requestPrompts(
   return engine.call("provoke", { ...request, spec: currentSpec(request.spec, log.store.getState().round) });
 }
 
-function promptEvents(
-  kind: PromptKind,
-  prompts: InterviewPrompts,
+const say = (text: string): InterviewEventData => ({ type: "message", text, isAutomatic: true });
+
+/** The design's curveballs and its evaluation, which is null if that failed. */
+interface Material extends InterviewPrompts {
+  readonly evaluation: Evaluation | null;
+}
+
+function promptEvents(kind: PromptKind, material: Material, state: InterviewLogState): readonly InterviewEventData[] {
+  const { recording, round } = state;
+  if (kind === "failure") return failureEvents(material, state);
+  const questions = {
+    gap: material.evaluation ? openGaps(material.evaluation, recording, round) : [],
+    topic: openTopics(recording, round).map(deepDiveQuestion),
+    question: openFollowUps(recording, round),
+  };
+  return questions[kind].slice(0, 1).map((asked) => ({ type: "asked", asked }));
+}
+
+function failureEvents(
+  { curveballs }: Material,
   { recording, round }: InterviewLogState,
 ): readonly InterviewEventData[] {
-  if (kind === "failure") {
-    const [curveball] = nextCurveballs(prompts.curveballs, round, recording);
-    return curveball ? throwCurveballEvents(curveball, round) : [];
-  }
-  const [asked] =
-    kind === "topic"
-      ? openTopics(recording.question, round).map(deepDiveQuestion)
-      : nextQuestions(prompts, round, recording.level);
-  return asked ? [{ type: "asked", asked }] : [];
+  const [curveball] = nextCurveballs(curveballs, round, recording);
+  if (curveball === undefined) return [];
+  const events = throwCurveballEvents(curveball, round);
+  const endsIncident = recording.question.kind === "repair" && round.curveballs.size === 0;
+  return endsIncident
+    ? [say("If a new failure needs more components or capacity, you can add them."), ...events]
+    : events;
+}
+
+/** Returns the events of the first kind of prompt that applies. A diagram without a gap gets a line of its own. */
+function firstPromptEvents(
+  kinds: readonly PromptKind[],
+  material: Material,
+  state: InterviewLogState,
+): readonly InterviewEventData[] {
+  const { recording } = state;
+  const { evaluation } = material;
+  const events = kinds.map((kind) => promptEvents(kind, material, state)).find(({ length }) => length > 0) ?? [];
+  if (evaluation === null || events.length === 0 || !isOpening(recording)) return events;
+  const hasGap = rankGaps(evaluation, recording.level).length > 0;
+  return hasGap ? events : [say(describeNoGap(evaluation, recording)), ...events];
 }
 
 /** Replaces a human interviewer. In the deep dives, each question follows as soon as the last one is settled. */
@@ -82,8 +115,7 @@ export function startAutomatedInterviewer(
     const key = getKey();
     if (cached?.key === key) return cached.prompts;
     const response = await requestPrompts(session, log, engine);
-    if (!response.ok)
-      return { questions: [], curveballs: [], blocker: `Couldn't analyze the design: ${response.problem}.` };
+    if (!response.ok) return { curveballs: [], blocker: `Couldn't analyze the design: ${response.problem}.` };
     cached = { key, prompts: response.value };
     return getPrompts();
   }
@@ -94,16 +126,34 @@ export function startAutomatedInterviewer(
     return isSolo && findUnansweredQuestion(round) === null && findActiveCurveball(round) === null;
   }
 
+  function freshEvaluation(): Promise<void> {
+    return new Promise((resolve) => {
+      const unsubscribe = evaluator.store.subscribe(({ isFresh }) => {
+        if (!isFresh) return;
+        unsubscribe();
+        resolve();
+      });
+      evaluator.refresh();
+    });
+  }
+
+  /** Both halves describe the same revision of the design. */
+  async function getMaterial(): Promise<Material> {
+    const prompts = await getPrompts();
+    const { isFresh, evaluation } = evaluator.store.getState();
+    if (isFresh) return { ...prompts, evaluation };
+    await freshEvaluation();
+    return getMaterial();
+  }
+
   async function giveFirst(kinds: readonly PromptKind[]): Promise<void> {
     if (kinds.length === 0) return store.setState({ blocker: undefined });
     if (!canAsk() || store.getState().isThinking) return;
     store.setState({ isThinking: true });
-    const prompts = await getPrompts();
-    const { blocker, opening } = prompts;
-    if (opening && canAsk() && state().round.questions.size === 0)
-      log.add({ type: "message", text: opening, isAutomatic: true });
-    const events = kinds.map((kind) => promptEvents(kind, prompts, state())).find(({ length }) => length > 0) ?? [];
-    if (canAsk() && blocker === undefined) for (const event of events) log.add(event);
+    const material = await getMaterial();
+    const { blocker } = material;
+    if (canAsk() && blocker === undefined)
+      for (const event of firstPromptEvents(kinds, material, state())) log.add(event);
     store.setState({ isThinking: false, blocker });
   }
 
@@ -116,7 +166,7 @@ export function startAutomatedInterviewer(
     // The evaluation can raise a question about a role or a rate, which comes first.
     const { isFresh, evaluation } = evaluator.store.getState();
     if (!isFresh) evaluator.refresh();
-    else if (!openQuestionOf(evaluation)) void giveFirst(remainingPrompts(recording.question, round));
+    else if (!openQuestionOf(evaluation)) void giveFirst(remainingPrompts(recording, round));
   }
 
   const cleanups = [

@@ -7,15 +7,18 @@ import type { Command, Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { joinRoute } from "#src/core/editing/journeys/whole-route.ts";
+import { required } from "#src/core/util/required.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { transcriptOf } from "#src/features/interview/model/conversation/transcript.ts";
+import { deepDiveQuestion } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
+import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "#src/features/interview/model/round/events.ts";
@@ -24,7 +27,7 @@ import { phaseSpansUntil, roundOf } from "#src/features/interview/model/round/in
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import { interviewTasks } from "#src/features/interview/model/worker-tasks.ts";
 import { node, openSession } from "#tests/support/editor/session.ts";
-import { drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
+import { confirmAllPaths, drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { startCandidateSession } from "./candidate-session.ts";
 import { openInterviewLog } from "./interview-log.ts";
@@ -33,6 +36,8 @@ import type { InterviewEngine } from "./ports.ts";
 
 const shortLinks = await startRecording();
 const current = await startCurrentRecording();
+const incident = await startCurrentRecording("retry-storm");
+const repaired = confirmAllPaths(appendSteps(incident, await loadReferenceDesign(incident.question)));
 const recordings = await Promise.all(questionEntries.map(({ id }) => startRecording(id)));
 
 beforeEach(() => void vi.useFakeTimers());
@@ -164,13 +169,16 @@ test("a save that fails on a full disk is reported and retried", async () => {
 const seconds = (count: number) => vi.advanceTimersByTimeAsync(count * 1000);
 const branching = { ...current, question: (await fetchQuestion("url-shortener")) ?? current.question };
 
+const soundSketch = "Browsers -> lb -> api -> redis, dynamodb\napi ~> kafka -> click worker -> clickhouse";
+const sketchWithGaps = "Browsers -> lb -> api -> redis, dynamodb";
+
 /** Starts the deep dives on a sketch whose routes aren't confirmed yet. */
-function startDeepDives(recording: Recording) {
+function startDeepDives(recording: Recording, sketch = soundSketch) {
   const started = startPractice(recording);
   const { session, state, logged, add } = started;
   const draw = (text: string) => session.run("Draw", (design) => succeed(drawOn(design, text)), null);
   const open = () => findUnansweredQuestion(logged().round);
-  draw("Browsers -> lb -> api -> redis, dynamodb\napi ~> kafka -> click worker -> clickhouse");
+  draw(sketch);
   add({ type: "phase", phase: "deepen" });
   async function confirm() {
     for (const journey of state().design.journeys.keys()) add(confirmPathEvent(state().design, journey));
@@ -189,18 +197,32 @@ function startDeepDives(recording: Recording) {
   return { ...started, draw, open, confirm, answerUntil, questionKinds };
 }
 
-test("waits for the routes, alternates three topics and three failures, and asks more only on request", async () => {
-  const { open, confirm, answerUntil, questionKinds, practice } = startDeepDives(branching);
+const topic = ["deep-dive", "approach", "branch"];
+
+test("waits for the routes, opens with a gap, and asks more than two topics and three failures only on request", async () => {
+  const { open, confirm, answerUntil, questionKinds, practice } = startDeepDives(
+    { ...branching, seenQuestions: [] },
+    sketchWithGaps,
+  );
   await seconds(5);
   expect([open(), practice.interviewer.store.getState().blocker]).toEqual([null, expect.stringMatching(/^Confirm/)]);
   await confirm();
   await answerUntil();
-  expect(questionKinds()).toEqual([1, 2, 3].flatMap(() => ["deep-dive", "approach", "branch", "forecast"]));
-  await practice.interviewer.request("question");
-  expect(open()).not.toBeNull();
+  expect(questionKinds()).toEqual(["gap", ...topic, "forecast", ...topic, "forecast", "forecast"]);
+  await practice.interviewer.request("topic");
+  expect(open()?.id).toBe(`deep-dive ${deepDivesOf(branching.question)[2]?.id}`);
 });
 
-test("asks computed questions if no topic branches, and none while a person leads", async () => {
+test("an older interview that's under way gets no gap, and keeps its three topics", async () => {
+  const asked = deepDiveQuestion(required(deepDivesOf(branching.question)[0], "topic"));
+  const running = appendSteps(branching, { type: "phase", phase: "deepen" }, { type: "asked", asked });
+  const { confirm, answerUntil, questionKinds } = startDeepDives(running, sketchWithGaps);
+  await confirm();
+  await answerUntil();
+  expect(questionKinds()).toEqual([1, 2, 3].flatMap(() => [...topic, "forecast"]));
+});
+
+test("asks prose questions if no topic branches, and none while a person leads", async () => {
   const { add, confirm, answerUntil, questionKinds } = startDeepDives(current);
   add({ type: "lead", isLed: true });
   await confirm();
@@ -208,7 +230,26 @@ test("asks computed questions if no topic branches, and none while a person lead
   add({ type: "lead", isLed: false });
   await seconds(1);
   await answerUntil();
-  expect(questionKinds().map((kind) => kind === "forecast")).toEqual([false, true, false, true, false, true]);
+  expect(questionKinds()).toEqual(["follow-up", "forecast", "follow-up", "forecast", "forecast"]);
+});
+
+test("says once that a repair has no gap, and goes on", async () => {
+  const { add, logged } = startPractice(repaired);
+  add({ type: "phase", phase: "deepen" });
+  await seconds(5);
+  expect(transcriptOf(logged().recording).slice(1)).toMatchObject([
+    { text: "Your change fixes the incident." },
+    { text: repaired.question.followUps[0]?.asks },
+  ]);
+});
+
+test("hints on an open gap are about that gap, and don't repeat its question", async () => {
+  const { confirm, open, state, practice } = startDeepDives(branching, sketchWithGaps);
+  await confirm();
+  const hint = await nextHint(state().design, practice);
+  if (typeof hint === "string") expect.unreachable(hint);
+  expect(open()?.id).toBe(`gap ${hint.item}`);
+  expect(open()?.text).not.toContain(hint.text);
 });
 
 test("continues a stored interview that stopped in a form, and shows what was typed", async () => {

@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { findOpenGap } from "#src/features/interview/model/conversation/script.ts";
 import { confirmationsOf, countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation, EvaluationRequest } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { specOf } from "#src/features/interview/model/recording/recording.ts";
@@ -29,11 +30,15 @@ export interface LiveEvaluator {
 /** Debounce delays. Visible results update as the user types. Hidden results wait until editing pauses. */
 const debounceMs = { visible: 150, hidden: 3000 } as const;
 
-/** Evaluates the design whenever its model changes. Evaluations run one at a time. */
+/**
+ * Evaluates the design whenever its model changes, one evaluation at a time. `isAwaited` returns true if a result is
+ * visible although the metrics are hidden.
+ */
 export function startLiveEvaluator(
   session: Session,
   engine: InterviewEngine,
   getRequest: (design: Design) => Omit<EvaluationRequest, "design">,
+  isAwaited: () => boolean = () => false,
 ): LiveEvaluator {
   const store = createStore<EvaluationState>(() => ({ evaluation: null, isFresh: false, failure: null }));
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -61,12 +66,10 @@ export function startLiveEvaluator(
     }, delayMs);
   }
 
-  const unsubscribe = session.store.subscribe(({ design, modelRevision, redaction }, before) => {
+  const unsubscribe = session.store.subscribe(({ modelRevision, redaction }, before) => {
     const isNeededNow = redaction === null && before.redaction !== null && !store.getState().isFresh;
     if (modelRevision !== before.modelRevision || isNeededNow)
-      scheduleEvaluation(
-        redaction === null || getRequest(design).activeCurveball !== undefined ? debounceMs.visible : debounceMs.hidden,
-      );
+      scheduleEvaluation(redaction === null || isAwaited() ? debounceMs.visible : debounceMs.hidden);
   });
   scheduleEvaluation(0);
 
@@ -83,7 +86,7 @@ export function startLiveEvaluator(
 
 /** Evaluates an interview's design and active curveball, also when one starts or a route or role is confirmed. */
 export function startInterviewEvaluator(session: Session, log: InterviewLog, engine: InterviewEngine): LiveEvaluator {
-  const evaluator = startLiveEvaluator(session, engine, (design) => {
+  function getRequest(design: Design): Omit<EvaluationRequest, "design"> {
     const { recording, round } = log.store.getState();
     const [spec, thrown] = [specOf(recording, design), findActiveCurveball(round)];
     return {
@@ -92,7 +95,12 @@ export function startInterviewEvaluator(session: Session, log: InterviewLog, eng
       confirmations: confirmationsOf(recording, design, round),
       activeCurveball: thrown === null ? undefined : { ...thrown, spec: currentSpec(spec, round) },
     };
-  });
+  }
+  function isAwaited(): boolean {
+    const { round } = log.store.getState();
+    return findActiveCurveball(round) !== null || findOpenGap(round) !== null;
+  }
+  const evaluator = startLiveEvaluator(session, engine, getRequest, isAwaited);
   const unsubscribe = log.store.subscribe(({ recording, round }, before) => {
     if (recording === before.recording) return;
     const id = findActiveCurveball(round)?.curveball.id;

@@ -1,10 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
-import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
+import { findAskedGap } from "#src/features/interview/model/conversation/gap-question.ts";
+import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { deepDiveIdOf } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDiveHints, deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
-import { findDesignHints } from "#src/features/interview/model/hints/design-hints.ts";
+import { findDesignHints, gapHints } from "#src/features/interview/model/hints/design-hints.ts";
 import {
   type Hint,
   type HintSet,
@@ -20,18 +21,25 @@ import { evaluationRequest } from "./live-evaluator.ts";
 /** Resolves to the next hint for the open failure, the open topic, or else the diagram, or to why there's none. */
 export async function nextHint(
   design: Design,
-  { log, engine }: Pick<CandidateSession, "log" | "engine">,
+  { log, engine, evaluator }: Pick<CandidateSession, "log" | "engine" | "evaluator">,
 ): Promise<Hint | string> {
   const { recording, round } = log.store.getState();
   const open = findUnansweredQuestion(round);
-  if (open !== null) {
+  const asked = findOpenGap(round);
+  if (open !== null && asked === null) {
     const dive = findById(deepDivesOf(recording.question), deepDiveIdOf(open));
     if (dive === undefined) return "Follow the request through your diagram, and ask what each step waits for.";
     return nextOf(deepDiveHints(dive), round);
   }
   const curveball = findActiveCurveball(round)?.curveball;
-  if (curveball?.repair)
-    return { type: "hint", item: `ball ${curveball.id}`, level: solutionLevel, text: curveball.repair.idea };
+  if (curveball?.repair) {
+    const item = `ball ${curveball.id}`;
+    const result = evaluator.store.getState().evaluation?.curveball;
+    if (result?.id !== curveball.id) return "I'm still checking your design. Ask again in a moment.";
+    if (result.holds) return "Your design already handles this.";
+    if (result.advice && nextHintLevel(round, item) === 1) return { type: "hint", item, level: 1, text: result.advice };
+    return { type: "hint", item, level: solutionLevel, text: curveball.repair.idea };
+  }
 
   const paths = listPaths(recording, design, round);
   if (paths.some(({ status }) => status === "invalid")) return "Fix the error that's marked in the diagram first.";
@@ -43,12 +51,15 @@ export async function nextHint(
   };
   const evaluation = await engine.call("look", { ...request, confirmations });
   if (!evaluation.ok) return `Couldn't evaluate the design: ${evaluation.problem}.`;
+  const gap = asked && findAskedGap(evaluation.value, asked);
+  if (gap) return nextOf(gapHints(recording, gap), round, asked.text);
   const hints = findDesignHints({ recording, evaluation: evaluation.value, paths }, round);
   return hints === null ? "I have nothing to add about the diagram." : nextOf(hints, round);
 }
 
-/** A take-home copy has topics with empty hints. */
-function nextOf(hints: HintSet, round: Round): Hint | string {
-  const level = nextHintLevel(round, hints.item);
+/** Skips a guiding question that the open question already asks. A take-home copy has topics with empty hints. */
+function nextOf(hints: HintSet, round: Round, openText = ""): Hint | string {
+  const next = nextHintLevel(round, hints.item);
+  const level = next === 1 && openText.includes(hints.texts[1]) ? 2 : next;
   return level !== null && hints.texts[level] ? hintEvent(hints, level) : "I have no more hints for this question.";
 }

@@ -2,8 +2,9 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { findPrediction } from "../curveballs/throw-curveball.ts";
-import { isApproach } from "../deep-dives/branches.ts";
+import { isApproach, unlistedReply } from "../deep-dives/branches.ts";
 import { solutionLevel } from "../hints/hints.ts";
+import { roleName } from "../questions/question-entities.ts";
 import { candidate, eventKey, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { type EventOf, eventsOf, type InterviewEvent } from "../round/events.ts";
@@ -18,6 +19,7 @@ import { type Round, roundOf } from "../round/interview-round.ts";
 import type { ThrownCurveball } from "../round/prompt-state.ts";
 import { entryKey } from "../round/step-state.ts";
 import { answerForTopic } from "../round/topics.ts";
+import { knownTopics } from "../steps/match-topics.ts";
 
 interface Line {
   readonly speaker: "candidate" | "interviewer";
@@ -94,10 +96,14 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
 function clarificationLines(event: EventOf<"topic" | "assumption">, recording: Recording): readonly Line[] {
   if (event.taken !== undefined) return [fromCandidate(`My assumption: ${event.taken}`)];
   const fact = event.type === "topic" ? answerForTopic(event.topic, recording.question, specOf(recording)) : null;
-  return [
-    fromCandidate(event.by === candidate ? event.text : ""),
-    fromInterviewer(fact ?? "That's up to you. Write down what you assume."),
-  ];
+  return [fromCandidate(event.by === candidate ? event.text : ""), fromInterviewer(fact ?? describeNoFact(recording))];
+}
+
+/** The match is by keyword, so a miss doesn't mean that the candidate is free to choose. */
+function describeNoFact(recording: Recording): string {
+  return knownTopics(recording).length > 0
+    ? "I found no fact that matches that question. Ask it in other words, or pick a topic."
+    : "The prompt doesn't say. Write down what you assume.";
 }
 
 function describeEntry({ id, text }: EventOf<"entry">, { question }: Recording): string {
@@ -107,7 +113,7 @@ function describeEntry({ id, text }: EventOf<"entry">, { question }: Recording):
 function describeConfirmation(event: EventOf<"role" | "rate">, recording: Recording): string {
   const design = lastDesign(recording);
   if (event.type === "role") {
-    const name = findById(recording.question.roles ?? [], event.role)?.name ?? event.role;
+    const name = roleName(recording.question, event.role);
     return `My ${name}: ${nodeNames(design, event.nodes).join(", ") || "none"}`;
   }
   const edge = design.edges.get(event.edge);
@@ -122,7 +128,7 @@ function answerLines(event: EventOf<"answered">, { questions }: Round): readonly
   const { asked } = question;
   const { value } = event;
   const given = fromCandidate(typeof value === "string" ? value : formatCandidateAnswer(asked, event));
-  if (isApproach(asked)) return [{ ...given, isApproach: true }];
+  if (isApproach(asked)) return [{ ...given, isApproach: true }, fromInterviewer(unlistedReply(question))];
   const isRight = isCorrectAnswer(asked, value);
   if (isRight === null) return [given, fromInterviewer(question.by === candidate ? asked.worked : "")];
   const correction = `The answer: ${formatCorrectAnswer(asked)}. ${feedbackOn(asked, "right" in asked.answer ? asked.answer.right : null)}`;

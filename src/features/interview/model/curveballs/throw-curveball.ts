@@ -1,6 +1,6 @@
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, excluding } from "#src/core/util/collections.ts";
 import type { Curveball } from "../questions/question.ts";
-import type { Recording } from "../recording/recording.ts";
+import { type Seen, timesThrown } from "../recording/earlier-attempts.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
@@ -12,7 +12,7 @@ export interface PreparedCurveball extends TargetedCurveball {
   readonly prediction: FollowUpQuestion | null;
 }
 
-/** A question's first curveballs are the failure events of every interview. */
+/** The number of failure events in an interview. A first attempt gets the question's first curveballs. */
 export const mainEventCount = 3;
 
 export const predictionId = (curveballId: string): string => `forecast ${curveballId}`;
@@ -30,17 +30,20 @@ export function awaitsPrediction(round: PromptState, curveball: Curveball): bool
   return question !== null && !isSettled(question) && question.dismissedAtMs === null;
 }
 
-/** Returns the unused curveballs: the main events, and then the others, starting with the least seen. */
+/** Returns the unused curveballs: the attempt's main events, and then the others, starting with the least seen. */
 export function nextCurveballs(
   curveballs: readonly PreparedCurveball[],
   round: Round,
-  { seenCurveballs = [] }: Recording,
+  seen: Seen,
 ): readonly PreparedCurveball[] {
-  const timesSeen = ({ curveball }: PreparedCurveball) => seenCurveballs.filter((seen) => seen === curveball.id).length;
-  const extras = curveballs.slice(mainEventCount).sort(ascending(timesSeen));
-  return [...curveballs.slice(0, mainEventCount), ...extras].filter(
-    ({ curveball }) => !round.curveballs.has(curveball.id),
-  );
+  const leastSeen = ascending(({ curveball }: PreparedCurveball) => timesThrown(seen, curveball.id));
+  // A new requirement can't be undone, so it's a main event only if the author made it one.
+  const eligible = curveballs.filter(({ prediction }, index) => prediction !== null || index < mainEventCount);
+  // An older recording keeps the authored main events.
+  const ordered = seen.seenQuestions === undefined ? eligible : eligible.toSorted(leastSeen);
+  const main = ordered.slice(0, mainEventCount);
+  const extras = excluding(curveballs, main).sort(leastSeen);
+  return [...main, ...extras].filter(({ curveball }) => !round.curveballs.has(curveball.id));
 }
 
 /**

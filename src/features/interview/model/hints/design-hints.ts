@@ -4,8 +4,9 @@ import type { EvaluatedCondition } from "../evaluation/conditions.ts";
 import type { PathState } from "../evaluation/confirmations.ts";
 import type { Evaluation } from "../evaluation/evaluate-design.ts";
 import { quoteJourney } from "../evaluation/node-queries.ts";
+import { type Gap, gapTier } from "../evaluation/rank-gaps.ts";
 import { flattenTest } from "../questions/journey-keywords.ts";
-import { appliesAtLevel, levels, type Question, sharedRoleIds, type Test } from "../questions/question.ts";
+import { appliesAtLevel, type Question, sharedRoleIds, type Test } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import type { StepState } from "../round/step-state.ts";
 import {
@@ -49,15 +50,15 @@ interface Problem extends HintSet {
   readonly cause: string;
 }
 
-/** Orders problems as an interviewer raises them: missing paths, and then conditions from the lowest level up. */
+/** Orders problems as an interviewer raises them: missing paths, and then conditions from the worst down. */
 function listProblems(context: HintContext): readonly Problem[] {
   const { recording, evaluation, paths } = context;
   const unconnected = paths.filter(({ status }) => status === "missing");
   if (unconnected.length > 0) return unconnected.map(({ journey }) => describeUnconnected(context, journey));
   return evaluation.conditions
     .filter(({ from, result }) => result.holds === false && appliesAtLevel(from, recording.level))
-    .toSorted(ascending((item) => levels.indexOf(item.from)))
-    .map((condition) => describeUnmet(context, condition));
+    .toSorted(ascending((condition) => gapTier({ condition })))
+    .map((condition) => describeUnmet(recording, condition));
 }
 
 function describeUnconnected({ recording }: HintContext, journey: string): Problem {
@@ -77,7 +78,12 @@ function describeUnconnected({ recording }: HintContext, journey: string): Probl
   };
 }
 
-function describeUnmet({ recording }: HintContext, condition: EvaluatedCondition): Problem {
+/** A risk isn't scored, so it has no solution to forfeit. */
+export function gapHints(recording: Recording, { id, condition, impact = "", advice, at }: Gap): HintSet {
+  return condition ? describeUnmet(recording, condition) : { item: id, texts: { 1: impact, 2: advice, 3: "" }, at };
+}
+
+function describeUnmet(recording: Recording, condition: EvaluatedCondition): Problem {
   const { id, says, dimension, result } = condition;
   const item = conditionItem(id);
   const tests = flattenTest(condition.test);

@@ -39,6 +39,8 @@ export const recordingSchema = recordOf({
   defersAnswers: optional(flag),
   /** The curveball IDs of each earlier attempt at this question. */
   seenCurveballs: optional(listOf(idSchema, maxInterviewEvents)),
+  /** The checksum of each question in those attempts. Older recordings lack it, and keep the authored order. */
+  seenQuestions: optional(listOf(label, maxInterviewEvents)),
   /** For display. It's the only wall-clock time in a recording. */
   startedAt: v.custom<string>(isDate, 'a timestamp such as "2026-12-22T10:00:00Z"'),
   /** The participants who were present at the start. */

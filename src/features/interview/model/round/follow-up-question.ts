@@ -4,7 +4,7 @@ import { errorFactor, estimateUnitFormats } from "./estimates.ts";
 import type { followUpSchema } from "./event-schema.ts";
 import type { EventOf } from "./events.ts";
 
-/** A generated question about a design, with the answer that was correct when it was generated. */
+/** A question to the candidate, with the answer that was correct when it was asked. */
 export type FollowUpQuestion = Parsed<typeof followUpSchema>;
 export type ExpectedAnswer = FollowUpQuestion["answer"];
 
@@ -12,8 +12,6 @@ export const probeIdOf = ({ id }: FollowUpQuestion): string | undefined => id.sp
 
 /** True for a question about one of the diagram's gaps. */
 export const isGapQuestion = (question: FollowUpQuestion): boolean => probeIdOf(question) === "gap";
-
-export const preparedProbeId = "follow-up";
 
 /** Selected option indexes, a number, or free text. Null means "I don't know." */
 export type CandidateAnswer = readonly number[] | number | string | null;

@@ -4,7 +4,7 @@ import { changePaneLayout, sideBySideQuery } from "#src/editor/shared/pane-layou
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
-import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
+import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
 import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
@@ -20,13 +20,15 @@ import { CurveballStatus } from "../curveball/curveball-status.tsx";
 import { DesignChecks } from "../design-step/design-checks.tsx";
 import { UnusedConnections } from "../design-step/unused-connections.tsx";
 import { useInterview, useLog } from "../interview-context.ts";
+import { GapStatus } from "./gap-status.tsx";
 import { HintButton } from "./hint-button.tsx";
 import { PhasePrompt } from "./phase-prompt.tsx";
 
 /** The candidate's side of the conversation. */
 export function Conversation(): ReactElement {
   const { log, recording, round } = useInterview();
-  const open = findUnansweredQuestion(round);
+  const gap = findOpenGap(round);
+  const open = gap === null ? findUnansweredQuestion(round) : null;
   const typed = open?.answer.type === "choice" ? null : open;
   const coversCanvas = !useMedia(sideBySideQuery);
   const thrown = findActiveCurveball(round);
@@ -40,6 +42,15 @@ export function Conversation(): ReactElement {
 
   function send(text: string): string | null {
     const isQuestion = /^[^.!\n]*[?？]$/.test(text) && /^\D/.test(text);
+    if (gap !== null && !isQuestion) {
+      log.add({ type: "message", text });
+      log.add({
+        type: "message",
+        text: "I can only check what you draw, so show me on the canvas.",
+        isAutomatic: true,
+      });
+      return null;
+    }
     if (typed === null || isQuestion) {
       ask(text);
       return null;
@@ -60,7 +71,8 @@ export function Conversation(): ReactElement {
         {open !== null && <AnswerControls key={open.id} question={open} />}
         {open === null && <DesignChecks />}
         {open === null && thrown !== null && <CurveballStatus thrown={thrown} />}
-        {open === null && thrown === null && !round.isLed && <PhasePrompt />}
+        {gap !== null && <GapStatus asked={gap} />}
+        {open === null && gap === null && thrown === null && !round.isLed && <PhasePrompt />}
         {coversCanvas && (
           <Replies>
             <Button onClick={() => changePaneLayout({ isRightFolded: true })}>Show canvas</Button>
@@ -112,7 +124,7 @@ function AnswerControls({ question }: { readonly question: FollowUpQuestion }): 
   );
 }
 
-/** Questions are matched by keyword, so the candidate can correct the latest match. */
+/** Questions are matched by keyword, so the candidate can correct the latest match, or pick a topic if none matched. */
 function TopicPicker(): ReactElement | null {
   const { log, recording, round } = useInterview();
   const [isOpen, setIsOpen] = useState(false);
@@ -121,7 +133,7 @@ function TopicPicker(): ReactElement | null {
   if (latest !== round.inquiries[0] || latest?.text === undefined || known.length === 0) return null;
   return (
     <Replies>
-      {isOpen ? (
+      {isOpen || latest.type === "assumption" ? (
         known.map((topic) => (
           <Button key={topic} size="small" onClick={() => log.add({ type: "topic", topic })}>
             {topicTitles[topic]}

@@ -53,7 +53,7 @@ function DeepDiveStatus(): ReactNode {
         That's all from me. Your diagram is scored as drawn, so add anything that you described but didn't draw.
       </Bubble>
       <Replies>
-        <Button onClick={() => void interviewer.request("topic", "question", "failure")}>Ask me more</Button>
+        <Button onClick={() => void interviewer.request("gap", "topic", "question", "failure")}>Ask me more</Button>
         <Button variant="primary" onClick={() => log.add({ type: "end" })}>
           See my review
         </Button>

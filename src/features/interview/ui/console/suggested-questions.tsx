@@ -1,27 +1,27 @@
 import type { ReactElement } from "react";
 import { useStore } from "zustand";
 import { findById } from "#src/core/util/collections.ts";
+import { openGaps } from "#src/features/interview/model/conversation/gap-question.ts";
+import { openFollowUps } from "#src/features/interview/model/conversation/script.ts";
 import { deepDiveQuestion, isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDiveHints, deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
-import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
-import {
-  type FollowUpQuestion,
-  formatCorrectAnswer,
-  probeIdOf,
-} from "#src/features/interview/model/round/follow-up-question.ts";
+import { type FollowUpQuestion, formatCorrectAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { CheckList } from "../condition-results.tsx";
-import { useConsole, useInterview } from "../interview-context.ts";
+import { useConsole, useEvaluation, useInterview } from "../interview-context.ts";
 import { RateAnswer } from "../scoring/rate-answer.tsx";
 import { ConsoleButton } from "./console-button.tsx";
 import { NextHint } from "./next-hint.tsx";
 
-const maxSuggestions = 4;
+const maxGaps = 3;
 
-/** Lists the deep dive topics, the other questions asked so far, and new ones about the diagram. */
+const modelAnswerOf = ({ worked, idea = "" }: FollowUpQuestion): string => worked || idea;
+
+/** Lists the deep dive topics, the other questions asked so far, the diagram's worst gaps, and the follow-ups. */
 export function SuggestedQuestions(): ReactElement {
   const { store, send } = useConsole();
   const { recording, round } = useInterview();
   const { prompts, isStale } = useStore(store);
+  const { evaluation } = useEvaluation();
   const toRow = (asked: FollowUpQuestion) => ({
     id: asked.id,
     title: asked.text,
@@ -36,9 +36,8 @@ export function SuggestedQuestions(): ReactElement {
     dive,
   }));
   const history = [...round.questions.values()].map(({ asked }) => asked);
-  const unasked = prompts ? nextQuestions(prompts, round, recording.level) : [];
-  const onePerProbe = unasked.filter((one) => one === unasked.find((other) => probeIdOf(other) === probeIdOf(one)));
-  const others = [...history, ...onePerProbe.slice(0, maxSuggestions)].filter(
+  const gaps = evaluation ? openGaps(evaluation, recording, round).slice(0, maxGaps) : [];
+  const others = [...history, ...gaps, ...openFollowUps(recording, round)].filter(
     (asked) => !findById(topics, asked.id) && !isApproach(asked),
   );
   return (
@@ -57,8 +56,8 @@ export function SuggestedQuestions(): ReactElement {
                 Ask
               </ConsoleButton>
             )}
-            <b>{formatCorrectAnswer(asked) ?? ((dive || asked.worked) && "Model answer")}</b>
-            {dive?.answer.join("\n\n") ?? asked.worked}
+            <b>{formatCorrectAnswer(asked) ?? ((dive || modelAnswerOf(asked)) && "Model answer")}</b>
+            {dive?.answer.join("\n\n") ?? modelAnswerOf(asked)}
           </>
         )}
       </CheckList>

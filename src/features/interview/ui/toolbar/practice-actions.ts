@@ -38,7 +38,7 @@ export function practiceActions(candidateSession: CandidateSession, session: Ses
       name: "Get a question",
       shortcuts: ["Shift+Q"],
       keywords: ["interview", "question", "next"],
-      run: () => void request("topic", "question"),
+      run: () => void request("topic", "gap", "question"),
     },
     {
       id: "curve-ball",

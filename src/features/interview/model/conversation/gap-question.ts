@@ -1,0 +1,93 @@
+import { changeScopeOf } from "#src/core/design/change-scope.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { proseQuestion } from "../deep-dives/branches.ts";
+import { conditionGap, type DiagramFindings, type Gap, gapTier, rankGaps } from "../evaluation/rank-gaps.ts";
+import { gapHints } from "../hints/design-hints.ts";
+import { flattenTest } from "../questions/journey-keywords.ts";
+import { appliesAtLevel, type Test } from "../questions/question.ts";
+import type { Recording } from "../recording/recording.ts";
+import type { FollowUpQuestion } from "../round/follow-up-question.ts";
+import type { Round } from "../round/interview-round.ts";
+
+const questionIdOf = ({ id }: Gap): string => `gap ${id}`;
+
+/** States the symptom, without the fix. */
+function describeGap(gap: Gap, recording: Recording): string {
+  const { title, condition } = gap;
+  if (condition === undefined) return `${title}.`;
+  if (condition.result.isOfOverload && condition.test.type === "finding") return `At peak load, ${title}.`;
+  const tests = flattenTest(condition.test);
+  if (/ has no /.test(title) || tests.some(({ type }) => type === "setting")) return describeMissing(gap, recording);
+  return tests.every(isLimit) ? `${title}. The requirement is “${condition.says}”.` : `${title}.`;
+}
+
+/** The requirement behind a number of visits usually names a cache. */
+const isLimit = (test: Test): boolean =>
+  test.type === "figure" ? test.figure !== "visits" : test.type === "has" && test.atMost !== undefined;
+
+/** To name what's missing would give the fix away, unless the name only says what a store is for. */
+function describeMissing(gap: Gap, recording: Recording): string {
+  const { kind, roles = [] } = recording.question;
+  if (kind === "repair") return "That doesn't fix the incident yet.";
+  const role = findById(roles, /^missing @([^,]+)/.exec(gap.cause)?.[1]);
+  if (role?.name.endsWith(" store")) return `I don't see a suitable ${role.name} in your diagram.`;
+  return gapHints(recording, gap).texts[1];
+}
+
+/** Returns a question for each gap that wasn't raised yet, worst first. */
+export function openGaps(findings: DiagramFindings, recording: Recording, round: Round): readonly FollowUpQuestion[] {
+  return unaskedGaps(findings, recording, round).map((gap) => ({
+    ...proseQuestion(questionIdOf(gap), `${describeGap(gap, recording)} What would you change?`),
+    about: gap.at,
+    idea: `${gap.title}. ${gap.advice}`,
+  }));
+}
+
+const unaskedGaps = (findings: DiagramFindings, { level }: Recording, { questions }: Round): readonly Gap[] =>
+  rankGaps(findings, level).filter((gap) => !questions.has(questionIdOf(gap)));
+
+export function describeNoGap({ conditions }: DiagramFindings, { question, level }: Recording): string {
+  if (conditions.some(({ from, result }) => result.holds === null && appliesAtLevel(from, level)))
+    return "I see no gap in your diagram, although I can't check all of it yet.";
+  return question.kind === "repair" ? "Your change fixes the incident." : "I see no gap in your diagram.";
+}
+
+/** Returns a question's gap as it stands now, or undefined if it's closed. An undecided requirement stays open. */
+export function findAskedGap({ conditions, risks }: DiagramFindings, asked: FollowUpQuestion): Gap | undefined {
+  const open = conditions.filter(({ result }) => result.holds !== true).map(conditionGap);
+  return [...open, ...risks].find((gap) => questionIdOf(gap) === asked.id);
+}
+
+export interface GapVerdict {
+  readonly isClosed: boolean;
+  readonly text: string;
+}
+
+/** Says whether the diagram's changes closed a gap. A change that opens a worse one, such as a deletion, doesn't. */
+export function checkGap(
+  findings: DiagramFindings,
+  asked: FollowUpQuestion,
+  recording: Recording,
+  round: Round,
+): GapVerdict {
+  const stillOpen = (text: string): GapVerdict => ({ isClosed: false, text });
+  const gap = findAskedGap(findings, asked);
+  if (gap?.condition?.result.holds === null) return stillOpen(`I can't tell yet. ${gap.title}.`);
+  if (gap !== undefined) {
+    const problem = describeGap(gap, recording);
+    if (!asked.text.startsWith(problem)) return stillOpen(`Not yet. ${problem}`);
+    return stillOpen(isEditedSinceQuestion(recording) ? "That doesn't fix it yet." : "Answer by changing the diagram.");
+  }
+  const original = findings.conditions.map(conditionGap).find((one) => questionIdOf(one) === asked.id);
+  const worse = unaskedGaps(findings, recording, round).find((other) => gapTier(other) < gapTier(original ?? {}));
+  if (worse !== undefined) return stillOpen(`That leaves a bigger problem. ${describeGap(worse, recording)}`);
+  const undecided = findings.conditions.find(({ result }) => result.holds === null);
+  // A risk also disappears if its route is cut.
+  if (original === undefined && undecided) return stillOpen(`I can't tell yet. ${undecided.result.found}.`);
+  return { isClosed: true, text: "That fixes it." };
+}
+
+function isEditedSinceQuestion({ events }: Recording): boolean {
+  const since = events.slice(events.findLastIndex(({ type }) => type === "asked"));
+  return since.some((event) => event.type === "design" && !event.cause && changeScopeOf(event.change) !== "drawing");
+}
