@@ -42,6 +42,7 @@ export function ConsoleScreen({ remote, boardId }: ConsoleScreenProps) {
   const { log } = remote;
   const { recording } = log.store.getState();
   const isLed = useSyncExternalStore(log.store.subscribe, () => log.store.getState().round.isLed);
+  const isWaiting = useSyncExternalStore(log.store.subscribe, () => awaitsCandidate(log.store.getState().recording));
   const isWide = useMedia(sideBySideQuery);
   const hasRoom = useSyncExternalStore(remote.store.subscribe, () => remote.store.getState().membership !== null);
   useEffect(() => {
@@ -54,10 +55,11 @@ export function ConsoleScreen({ remote, boardId }: ConsoleScreenProps) {
   const invite = (
     <InviteButton
       settings={recording}
-      isInitiallyOpen={!hasRoom && awaitsCandidate(recording)}
+      isInitiallyOpen={!hasRoom && isWaiting}
       hasRoom={hasRoom}
       room={<RoomSection remote={remote} onOpened={() => void deleteStarterDesign(boardId)} />}
     >
+      {isWaiting && <p>You can draw first. The timer starts when the candidate's window opens.</p>}
       <OpenWindowButton href={hashOf({ screen: "design", id: boardId })}>Open the candidate's canvas</OpenWindowButton>
     </InviteButton>
   );

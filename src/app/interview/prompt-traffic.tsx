@@ -82,7 +82,7 @@ function Rows({ onReset }: Pick<TrafficEditorProps, "onReset">): ReactElement {
       {selected && <RowFields key={selected.id} journey={selected} />}
       <PaneNote>
         {hasGuesses && "Dashed rates are guesses, and a daily total is spread evenly. "}
-        Click a name to edit its row. A candidate doesn't see these rates until Scope ends, or until you send them.
+        Click a name to edit its row. A candidate doesn't get these rates until Scope ends.
       </PaneNote>
     </section>
   );

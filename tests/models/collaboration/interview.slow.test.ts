@@ -7,7 +7,13 @@ import { createTicket } from "#src/features/collaboration/transport/room-ticket.
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
-import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
+import {
+  candidate,
+  canMergeRecordings,
+  mergeEventLogs,
+  printRecording,
+  type Recording,
+} from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { readMessage } from "#src/features/interview/model/room/messages.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
@@ -137,6 +143,11 @@ it("three logs converge and are saved despite random disconnects, except for pri
     for (const { stored, log } of all) expect(new Set(stored)).toEqual(new Set(eventsIn(log)));
   });
   expect(all.map(({ state }) => state().error)).toEqual([null, null, null]);
+  // The interviewers can still combine their notes by exchanging files.
+  const { recording } = host.log.store.getState();
+  expect(canMergeRecordings(recording, sam.log.store.getState().recording)).toBe(true);
+  const events = mergeEventLogs(recording.events, eventsIn(sam.log));
+  expect(readRecording(printRecording({ ...recording, events }))).toMatchObject({ ok: true });
 });
 
 it("the candidate receives only the revealed parts of the question until the host shares all of it", async () => {

@@ -105,7 +105,7 @@ export function withTraffic(question: Question, traffic: Design): Question {
   const given = board.nodes.filter((node) => !sameJson(node, defaultClient));
   const senders = new Map<string, DesignNode>();
   const journeys = [...traffic.journeys.values()].map((journey, index) => {
-    const client = traffic.nodes.get(journey.source) ?? defaultClient;
+    const client: DesignNode = traffic.nodes.get(journey.source) ?? defaultClient;
     const sender = given.find((node) => recordName(node) === client.name) ?? omit(client, "position");
     senders.set(sender.id, sender);
     return { ...omit(journey, "guessed"), id: ownJourneyId(index), source: sender.id };
