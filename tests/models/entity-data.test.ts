@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
+import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { placementTable } from "#src/io/report/tables/placement-table.ts";
 import { readCodeBlocks, readText } from "#tests/docs/pages.ts";
 import { markdownOf } from "#tests/support/io/report.ts";
@@ -261,6 +262,25 @@ describe("problems", () => {
       ).entity().problems;
     expect(problemsWith()).toMatchObject([{ type: "empty-fallback", journey: "view", node: "spare" }]);
     expect(problemsWith("Main -> Spare (mode: replication)")).toEqual([]);
+  });
+
+  it.each([
+    ["an empty store", "Spare (postgres)", true],
+    ["another entity's store", "Spare (postgres) holds Invoice", true],
+    ["a replica", "Spare (postgres)\nMain -> Spare (mode: replication)", false],
+    ["a store that a change stream fills", "Spare (postgres)\nMain -> kafka -> worker -> Spare", false],
+  ])("decides whether reads fail in an outage if they fall back to %s", (_, spare, fails) => {
+    const { analysis, report } = analyze(
+      "Main (postgres) holds Order",
+      spare,
+      "users -> api x2 -> Main",
+      "api -> Spare: as fallback",
+      "journey Buy: from users, writes Order, 10/s",
+      "journey View: from users, reads Order, 10/s",
+    );
+    const outage = required(assessEffects(analysis, catalog, [{ type: "down", target: "main" }], 1), "outage");
+    expect(outage.journeys.some(({ id, verdict }) => id === "view" && verdict === "lost")).toBe(fails);
+    expect(report.outages.singlePoints.includes("main")).toBe(fails);
   });
 
   it.each([

@@ -2,6 +2,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { baselineState } from "./baseline-state.ts";
 import type { CompiledDesign, Solver } from "./compiled-design.ts";
+import { type EmptyFallback, findEmptyFallbacks } from "./entities/entity-problems.ts";
 import { withAddedCapacity } from "./link/added-capacity.ts";
 import { routeAroundFailures } from "./link/failed-targets.ts";
 import { withKeySkew } from "./link/key-skew.ts";
@@ -63,8 +64,10 @@ function compileModeled(
   const moved = withRehashedKeys(resolved, state);
   const rehashed = moved === null ? resolved : withNodes(moved);
   const metered = withVendorQuotas(rehashed, design, withNodes, (candidate) => link(candidate, state, "analysis"));
-  const unlimited = link(metered, state, solver);
-  const compiled = withMachineLimits(unlimited, solver, (limited) => link(withNodes(limited), state, solver));
+  const emptyFallbacks = emptyFallbacksOf(metered, catalog);
+  const linkFinal = (final: ResolvedDesign): CompiledDesign =>
+    link(emptyFallbacks.length === 0 ? final : { ...final, emptyFallbacks }, state, solver);
+  const compiled = withMachineLimits(linkFinal(metered), solver, (limited) => linkFinal(withNodes(limited)));
   // A loop that only a scenario makes infinite isn't an error in the route.
   const isBaseline = state.design === design && state.down.size + state.cutEdges.size === 0;
   const canLoop = isBaseline && (solver === "simulator" || compiled.unboundedLoops.length > 0);
@@ -73,6 +76,12 @@ function compileModeled(
       ? findEndlessRoute(linkDesign(resolved, state, solver, new Loops(resolved)))
       : null;
   return endless === null ? succeed(withAddedCapacity(compiled)) : fail([endless]);
+}
+
+/** A failure hides the write paths, so this links the design without any. */
+function emptyFallbacksOf({ design, nodes, edges }: ResolvedDesign, catalog: Catalog): readonly EmptyFallback[] {
+  if (design.entities.size === 0 || !edges.some(({ condition }) => condition === "fallback")) return [];
+  return findEmptyFallbacks(link(resolveDesign(design, catalog, nodes), baselineState(design), "analysis"));
 }
 
 function link(resolved: ResolvedDesign, state: ScenarioState, solver: Solver): CompiledDesign {

@@ -18,6 +18,11 @@ export function isWorse({ before, after }: OutcomeChange): boolean {
   return sharesOf(after).ok < (1 - minErrorRate) * sharesOf(before).ok;
 }
 
+/** Whether noticeably more requests fail. Slow ones don't count. */
+export function failsMoreOften({ before, after }: OutcomeChange): boolean {
+  return sharesOf(after).failed > sharesOf(before).failed + minErrorRate;
+}
+
 export function offeredRateOf(outcome: JourneyOutcome): number {
   return throughputOf(outcome) + outcome.failedPerSecond;
 }

@@ -50,10 +50,19 @@ function missingHolder(compiled: CompiledDesign, entity: Entity, journey: number
   return [{ type: "no-holder", journey: required(compiled.model.journeyIds[journey], "journey"), reached }];
 }
 
-function emptyFallbacks(compiled: CompiledDesign, entity: Entity, journey: number): readonly EntityProblem[] {
+export type EmptyFallback = Extract<EntityProblem, { type: "empty-fallback" }>;
+
+/** Finds the fallbacks that can't serve a journey's reads. The design must have no failures. */
+export function findEmptyFallbacks(compiled: CompiledDesign): readonly EmptyFallback[] {
+  return [...compiled.resolved.design.entities.values()].flatMap((entity) =>
+    usersOf(compiled, entity, "read").flatMap((journey) => emptyFallbacks(compiled, entity, journey)),
+  );
+}
+
+function emptyFallbacks(compiled: CompiledDesign, entity: Entity, journey: number): readonly EmptyFallback[] {
   const { model, resolved } = compiled;
   const holds = (node: ResolvedNode): boolean => mayHold(compiled, entity, node);
-  const problems = new Map<string, EntityProblem>();
+  const problems = new Map<string, EmptyFallback>();
   const check = (step: Program): void => {
     if (step.op !== "fallback") return;
     for (const { call } of normalCalls(step.otherwise)) {

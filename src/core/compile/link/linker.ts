@@ -19,6 +19,7 @@ import type { Loops } from "../resolve/loops.ts";
 import { competesForSessions, withPoolLimits } from "../resolve/pooler-stations.ts";
 import { noResponse, sequenceOf } from "../resolve/program-steps.ts";
 import { cacheShares } from "../resolve/proxied-caches.ts";
+import { operationOver } from "../resolve/read-write-operations.ts";
 import { readReplicasOver, routeReads } from "../resolve/replica-reads.ts";
 import {
   outgoingEdges,
@@ -216,6 +217,9 @@ export function linkDesign(
       hasOutgoingCalls: (other) => outgoingEdges(resolved, other).length > 0,
       isBypassable: (edge) => isBypassable(edge, declaredEdges),
       cacheShares: (edge) => cacheShares(resolved, edge),
+      isEmptyFallback: (call) =>
+        operationOver(call, operation) === "read" &&
+        resolved.emptyFallbacks?.some(({ journey, edge }) => journey === journeyId && edge === call.edge.id) === true,
       declaredEdges,
       shards: node.kind.role === "router" ? shardsBehind(declaredEdges) : null,
     };

@@ -46,6 +46,8 @@ export interface PlanContext {
   /** Whether the edge leads to a cache-aside cache, which the caller can skip. */
   isBypassable(edge: ResolvedEdge): boolean;
   cacheShares(edge: ResolvedEdge): readonly CacheShare[];
+  /** Whether the fallback's store lacks the data that this request reads. */
+  isEmptyFallback?(edge: ResolvedEdge): boolean;
   /** The current node's edges, including those that it avoids in this scenario. */
   readonly declaredEdges: readonly ResolvedEdge[];
   /** The shards behind the current router. Null if it doesn't route by key. */
@@ -380,14 +382,15 @@ function joinOf(branches: readonly Program[], quorum: number | null): Program {
   return branches.length === 1 ? only : { op: "parallel", branches, needed: quorum };
 }
 
-/** Tries each fallback in order if the attempt fails. */
+/** Tries each fallback in order if the attempt fails. An empty one gets the call, but the request still fails. */
 export function withFallbacks(
   attempt: Program,
   { fallbacks, isOptional = false }: CallGroup,
   context: PlanContext,
 ): Program {
   const backed = fallbacks.reduce<Program>((tried, edge) => {
-    const otherwise = edgeProgram({ ...edge, optional: false }, context, true);
+    const call = edgeProgram({ ...edge, optional: false }, context, true);
+    const otherwise = context.isEmptyFallback?.(edge) ? sequenceOf([call, { op: "reject", probability: 1 }]) : call;
     return { op: "fallback", attempt: tried, otherwise };
   }, attempt);
   return isOptional || fallbacks.at(-1)?.optional === true ? ignoreFailure(backed) : backed;

@@ -159,6 +159,8 @@ export interface ResolvedDesign {
   readonly incoming: readonly (readonly ResolvedEdge[])[];
   /** The nodes that a zone count spreads, by node index. */
   readonly placements?: ReadonlyMap<number, ZonePlacement> | undefined;
+  /** The fallbacks that lead to a store without the entity that a journey reads, by edge ID. */
+  readonly emptyFallbacks?: readonly { readonly journey: string; readonly edge: string }[];
 }
 
 /** Shared by all nodes with no settings, because component types memoize by settings object. */

@@ -155,7 +155,7 @@ export const emptyFallback: StructuralRule = {
         budgetImpact: fails(downMinutes, allRequestsOf(readers)),
         title: `The fallback to ${fallback} finds no ${name}`,
         evidence: { entity: name, readsPerSecond: rateOf(readers) },
-        impact: `${fallback} doesn't hold ${name}, so it returns nothing to ${listNames(readers)} while ${listNames(stores)} is down. The availability counts those requests as successes.`,
+        impact: `${fallback} doesn't hold ${name}, so it returns nothing to ${listNames(readers)} while ${listNames(stores)} is down, and those requests fail.`,
         detection: "Test the fallback, and check that it returns records.",
         prevention: `Copy ${name} to ${fallback}, or fall back to a store that holds it.`,
         ...remedyFix(context, (remedies) => addChangeStream(remedies, entity, [node])),
