@@ -1,10 +1,23 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { mainEventCount } from "#src/features/interview/model/curveballs/throw-curveball.ts";
-import { impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
+import { whatIf } from "#src/api/api.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { mainEventCount, type PreparedCurveball } from "#src/features/interview/model/curveballs/throw-curveball.ts";
+import { type AnalysisRequest, analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
+import { nodesOn, pathsOf, targetsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";
+import { type Impact, impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadReferenceDesign, loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
-import { eventsFor, outcomesOf, recoveryOf, repair, weaken } from "#tests/support/interview/failures.ts";
+import {
+  eventsFor,
+  outcomesOf,
+  recoveryOf,
+  repair,
+  weaken,
+  withUselessStores,
+} from "#tests/support/interview/failures.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 
@@ -19,27 +32,62 @@ test("every question has three events, each with a journey, an outcome, and a re
   expect(authored.filter((one) => one.journey && one.outcome && one.repair)).toHaveLength(3 * questions.length);
 });
 
-test.each(impacts)("always predicting %s scores at most ten points over chance", (impact) => {
+test.each(impacts)("always predicting %s scores at most 35 percent", (impact) => {
   // "Too slow" also counts for an overload or a timeout. This upper bound leaves out only complete outages.
   const right = authored.filter(
     ({ outcome, effects = [] }) =>
       outcome === impact || (impact === "slow" && outcome === "fails" && effects[0]?.type !== "errors"),
   );
-  expect(right.length / authored.length).toBeLessThanOrEqual(1 / impacts.length + 0.1);
+  expect(right.length / authored.length).toBeLessThanOrEqual(0.35);
 });
 
-test.each(sampleOf(questions, 30))("$id: each event has its outcome, and a repair that passes", async (question) => {
-  const request = { question, design: await loadReferenceDesign(question), spec: await loadSpec(question) };
-  const events = eventsFor(request).slice(0, mainEventCount);
-  const expected = question.curveBalls.slice(0, mainEventCount).map(({ id, outcome }) => [id, outcome]);
-  expect(events.map((event) => [event.curveball.id, outcomesOf(event)[0]])).toEqual(expected);
-  for (const event of events) {
-    const { id } = event.curveball;
-    const how = repairs[question.id]?.[id];
-    const repaired = recoveryOf(request, event, how ? repair(request, event, how) : request.design);
-    expect(repaired.holds, `${id}: ${repaired.found}`).toBe(true);
-    const weak = how ? request.design : weaken(request, event);
-    // The journey must fail because of the event, not because the component is gone.
-    if (weak) expect(recoveryOf(request, event, weak), id).toMatchObject({ holds: false, supposed: event.effects });
-  }
-});
+/** Asks the library's `whatIf` for the outage table, with each event as a saved scenario, and reads the outcomes. */
+function outcomesInWhatIf(request: AnalysisRequest, events: readonly PreparedCurveball[]): readonly Impact[] {
+  const analyzed = analyzeRequest(request) ?? expect.unreachable();
+  const scenarios = events.map(({ curveball, prediction }) => ({
+    id: curveball.id,
+    effects: prediction?.supposed ?? [],
+  }));
+  const { consequences } = whatIf({ ...analyzed.design, scenarios: indexById(scenarios) });
+  return events.map(({ prediction }): Impact => {
+    const row = consequences.find(({ loss }) => sameJson(loss.effects, prediction?.supposed)) ?? expect.unreachable();
+    const path = pathsOf(analyzed).find(({ journey }) => journey === prediction?.about.at(-1)) ?? expect.unreachable();
+    const isOwn = ({ id }: { id: string }): boolean => id === path.journey;
+    const isOnPath = ({ node }: { node: string }): boolean => nodesOn(path).includes(node);
+    const lasting = row.journeys.find(isOwn);
+    const isWrite = analyzed.design.journeys.get(path.journey)?.operation === "write";
+    if (lasting && sharesOf(lasting.after).failed > sharesOf(lasting.before).failed + 0.001) return "fails";
+    if (row.dropped.some(isOnPath) || (isWrite && row.dataLosses.some(isOnPath))) return "loses-data";
+    if (lasting) return "slow";
+    if ([...row.backlogs, ...row.saturated].some(isOnPath)) return "stalls";
+    const brief = row.transition ?? row.interruption;
+    return brief && (brief.phases ?? [brief]).some(({ journeys }) => journeys.some(isOwn)) ? "failover" : "nothing";
+  });
+}
+
+test.each(sampleOf(questions, 30))(
+  "$id: each event has the what-if outcome, and only real repairs pass",
+  async (question) => {
+    const request = { question, design: await loadReferenceDesign(question), spec: await loadSpec(question) };
+    const all = eventsFor(request).filter(({ prediction }) => prediction !== null);
+    expect(all.map((event) => [event.curveball.id, outcomesOf(event)[0]])).toEqual(
+      outcomesInWhatIf(request, all).map((outcome, index) => [all[index]?.curveball.id, outcome]),
+    );
+    const events = all.slice(0, mainEventCount);
+    const expected = question.curveBalls.slice(0, mainEventCount).map(({ id, outcome }) => [id, outcome]);
+    expect(events.map((event) => [event.curveball.id, outcomesOf(event)[0]])).toEqual(expected);
+    for (const event of events) {
+      const { id } = event.curveball;
+      const how = repairs[question.id]?.[id];
+      const repaired = recoveryOf(request, event, how ? repair(request, event, how) : request.design);
+      expect(repaired.holds, `${id}: ${repaired.found}`).toBe(true);
+      const weak = how ? request.design : weaken(request, event);
+      if (weak === null) continue;
+      for (const design of [weak, ...withUselessStores(weak, event)]) {
+        const { holds, found, supposed = [] } = recoveryOf(request, event, design);
+        // The journey must fail because of the event, not because the component is gone.
+        expect([holds, targetsOf(supposed)], `${id}: ${found}`).toEqual([false, targetsOf(event.effects)]);
+      }
+    }
+  },
+);

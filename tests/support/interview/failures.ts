@@ -9,7 +9,7 @@ import type { PreparedCurveball } from "#src/features/interview/model/curveballs
 import { type AnalysisRequest, analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { evaluateRecovery, type Recovery } from "#src/features/interview/model/evaluation/evaluate-recovery.ts";
-import { pathsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";
+import { isStateful, pathsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";
 import { hasSetting } from "#src/features/interview/model/evaluation/sketch/assume-settings.ts";
 import { type Impact, impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
 
@@ -74,7 +74,9 @@ export function repair(request: AnalysisRequest, event: PreparedCurveball, how: 
       return inferTraffic(draw(design, [{ id: "added", kind }], [connect(id, "added")]));
     case "standby": {
       const work = edgesFrom(design, id).map((edge) => ({ ...edge, ...connect("added", edge.target) }));
-      return inferTraffic(draw(design, [{ id: "added", kind }], [...beside, ...work]));
+      const callers = edgesTo(design, id).map(({ source }) => connect(source, "added"));
+      const feed = isStateful(design, id) && kind !== "read-replica" ? [connect(id, "added")] : work;
+      return inferTraffic(draw(design, [{ id: "added", kind }], [...callers, ...feed]));
     }
     case "cache":
       return inferTraffic(draw(design, [{ id: "added", kind: "cache" }], beside));
@@ -137,4 +139,21 @@ export function weaken({ design }: AnalysisRequest, { curveball, effects }: Prep
     edges: indexById([connect(journey.source, "front"), connect("front", "caller"), call]),
     journeys: indexById([unrouted]),
   };
+}
+
+/** Returns the design with an empty store beside the failed component, and with a fallback to another job's database. */
+export function withUselessStores(design: Design, { effects }: PreparedCurveball): readonly Design[] {
+  const id = effects[0]?.target ?? "";
+  const callers = edgesTo(design, id).map(({ source }) => connect(source, "added"));
+  if (callers.length === 0) return [];
+  const kind = (isStateful(design, id) && design.nodes.get(id)?.kind) || "object-storage";
+  const billing = [
+    { id: "added", kind: "relational-database", name: "Billing DB" },
+    { id: "billing", kind: "worker", name: "Billing job" },
+  ];
+  const fallbacks = callers.map((edge) => ({ ...edge, settings: { condition: "fallback" } }));
+  return [
+    inferTraffic(draw(design, [{ id: "added", kind }], callers)),
+    draw(design, billing, [...fallbacks, connect("billing", "added")]),
+  ];
 }

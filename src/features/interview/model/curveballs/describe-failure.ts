@@ -1,11 +1,12 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import type { JourneyImpact } from "../evaluation/failures/assess-impact.ts";
-import { hasOwnStandby } from "../evaluation/failures/find-standby.ts";
+import { hasOwnStandby } from "../evaluation/failures/find-targets.ts";
 import { isWaitedFor } from "../evaluation/is-waited-for.ts";
 import { isIn } from "../evaluation/node-queries.ts";
 
@@ -34,7 +35,7 @@ export function describeGivens(
   const { design, report } = analyzed;
   const { cache, residenceMs } = itemById(report.nodes, target) ?? {};
   const slo = itemById(report.journeys, journey)?.targets.at(-1);
-  const normal = itemById(report.nodes, busiest?.id);
+  const normal = itemById(report.nodes, busiest?.node);
   const givens: string[] = [];
   if (type === "traffic") givens.push("Nothing is resized for you.");
   if (type === "slow" && slo && isWaitedFor(analyzed, target))
@@ -43,14 +44,14 @@ export function describeGivens(
     );
   if (!busiest || !normal) return givens.join(" ");
   const name = nodeName(design, normal.id);
-  const spare = Math.max(0, (busiest.capacityPerSecond ?? 0) - normal.demandPerSecond);
+  const spare = Math.max(0, (normal.capacityPerSecond ?? 0) - normal.demandPerSecond);
   if (isOverloaded(normal)) givens.push(`${name} is already overloaded.`);
   else if (cache?.readsPerSecond && normal.id !== target)
     givens.push(
       `It was serving ${formatRateOf(cache.readsPerSecond * cache.hitRatio, "hits")}, and ${name} can handle ${formatRateOf(spare)} more.`,
     );
   // A third party's capacity is only assumed, so it matters only if it runs out.
-  else if (!isIn(design, normal.id, "external") || isOverloaded(busiest))
+  else if (!isIn(design, normal.id, "external") || saturates(busiest.utilization))
     givens.push(`${name} normally runs at ${formatUtilization(normal.demandUtilization)} utilization.`);
   return givens.join(" ");
 }

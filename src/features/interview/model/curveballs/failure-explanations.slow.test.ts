@@ -3,6 +3,7 @@ import { confirmAllPaths, drawOn, startCurrentRecording } from "#tests/support/i
 import { eventsFor, outcomesOf, recoveryOf } from "#tests/support/interview/failures.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
+import { impacts } from "../questions/curveball-schema.ts";
 import type { Curveball } from "../questions/question.ts";
 import { specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
@@ -33,10 +34,44 @@ Couriers -> Courier LB -> Location service -> Geo Redis
 Location service ~> Location stream ~> Tracking service -> WebSocket gateway
 Customers -> WebSocket gateway`;
 
+const tickets = "Fans -> Server -> Seats DB, Stripe\nSeats DB => Seats replica";
+
+test("an async replica fails requests until its failover, and loses writes that can't be lost", async () => {
+  const { event, result, after } = await prepare("ticket-booking", tickets, "holds-down");
+  expect([outcomesOf(event), result.holds]).toEqual([["loses-data", "failover"], false]);
+  expect(result.found).toMatch(
+    /^60,000 Hold seats requests fail during the 1 min failover.*\(2 in total\).*can't be lost/,
+  );
+  expect(result.advice).toContain("“Seats DB with a standby”");
+  expect(after("Seats DB with a standby")).toMatchObject({ holds: true, found: expect.stringContaining("60,000") });
+});
+
+test("a queued payment is a repair only if its result gets back", async () => {
+  const { event, request } = await prepare("ticket-booking", tickets, "slow-providers");
+  const queued = (text: string) =>
+    recoveryOf(request, event, drawSketch(`Fans -> Server -> Seats DB, Payment queue\n${text}`, request.spec));
+  expect(queued("Payment queue -> Stripe")).toMatchObject({
+    holds: false,
+    found: expect.stringContaining("never gets back"),
+  });
+  expect(queued("Payment queue -> Payment worker -> Stripe, Seats DB").holds).toBe(true);
+});
+
+test("a second bucket is a repair only if it gets the photos", async () => {
+  const text = "Users -> Load balancer -> Backend -> Cassandra, S3\nUsers -> CDN -> S3";
+  const { after } = await prepare("photo-sharing", text, "slow-storage");
+  expect(after("CDN -> Empty bucket")).toMatchObject({
+    holds: false,
+    found: expect.stringContaining("Empty bucket can't take over, because it doesn't get the data of S3"),
+  });
+  expect(after("CDN -> Cassandra: fallback").holds).toBe(false);
+  expect(after("CDN, S3 -> Second bucket").holds).toBe(true);
+});
+
 test("a cache's misses fail while its database is down, but the event can accept that", async () => {
   const { event, result } = await prepare("social-feed", feed, "profiles-down");
-  expect([outcomesOf(event), result.holds]).toEqual([["fails"], true]);
-  expect(result.found).toContain("Requests that miss Profile cache fail");
+  expect([outcomesOf(event), result.holds]).toEqual([["fails", "nothing"], true]);
+  expect(result.found).toMatch(/^\d+% of Open a profile requests fail.*Only cache misses are affected/);
 });
 
 test("a gateway outage covers every instance, and following its advice repairs it", async () => {
@@ -58,12 +93,12 @@ test("the next step for a wrong prediction states the outcome and why it passes"
     recording,
     ...throwCurveballEvents(event, roundOf([])),
     { type: "recovered", ball, sinceMs: 0 },
-    { type: "answered", asked: predictionId(ball), value: [3] },
+    { type: "answered", asked: predictionId(ball), value: [impacts.indexOf("fails")] },
   );
   const round = roundOf(answered.events);
   const { isMet, advice } = assessFailure(answered, round, round.curveballs.get(ball) ?? expect.unreachable());
   expect(isMet).toBe(false);
-  expect(advice).toMatch(/Dispatch worker waits in a growing backlog\. This work can wait/);
+  expect(advice).toMatch(/backlog for Dispatch worker reaches [\d,]+ messages.*This work can wait/);
 });
 
 test("an overload isn't presented as normal", async () => {
@@ -76,7 +111,7 @@ test("a write survives a cache outage because it skips the cache", async () => {
   const outage = { ...genericFailure("skip", { type: "down", parts: ["cache"] }, ""), journey: "post" };
   const text = "Readers -> load balancer -> API -> Cache, Cassandra";
   const { result } = await prepare("social-feed", text, outage.id, outage);
-  expect(result.found).toBe('"Publish a post" can continue without Cache');
+  expect(result.found).toBe("Publish a post keeps working");
 });
 
 test("a database shows the load that a cache outage adds, even if it has headroom", async () => {

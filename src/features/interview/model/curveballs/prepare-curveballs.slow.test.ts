@@ -23,7 +23,7 @@ const idsOf = (some: readonly PreparedCurveball[]) => some.map(({ curveball }) =
 test.each([
   ["lock-down", "stalls", /^Now Driver lock goes down\. What happens to Request a ride, as you drew it\?$/],
   ["slow-maps", "slow", /SLO is 1\ss\. What happens to Get a fare estimate/],
-  ["storm", "fails", /Nothing is resized for you\. Ride service normally runs at \d+%/],
+  ["storm", "fails", /Nothing is resized for you\. \w+ service normally runs at \d+%/],
 ])("%s: the prediction is %s, and the check fails for the same reason", (id, outcome, asks) => {
   const event = eventOf(id);
   const { holds, found } = recoveryOf(request, event);
@@ -34,7 +34,7 @@ test.each([
 test.each([
   ["lock-down", "Driver lock -> Lock replica", true],
   ["lock-down", "Driver lock with a replica", true],
-  ["lock-down", "Matching service -> ZooKeeper: fallback", true],
+  ["lock-down", "Matching service -> ZooKeeper: fallback", false],
   ["lock-down", "Spare lock (cache)", false],
   ["lock-down", "Matching service -> Driver lock: optional", false],
   ["slow-maps", "Ride service -> Mapbox", true],
@@ -61,7 +61,16 @@ test("generic failures replace the events whose roles the design lacks", () => {
   expect(idsOf(eventsFor({ ...request, design })).slice(0, 3)).toEqual(["any-store", "any-slow", "storm"]);
 });
 
-test("every attempt gets the main events, and then the least seen", () => {
+test("a second attempt gets three failures that the first didn't have", () => {
+  const mainEvents = (seenCurveballs: readonly string[]) =>
+    nextCurveballs(events, roundOf([]), { seenCurveballs, seenQuestions: [] }).slice(0, 3);
+  const first = mainEvents([]);
+  expect(first).toEqual(events.slice(0, 3));
+  const second = mainEvents(idsOf(first));
+  expect(second.filter((event) => event.prediction !== null && !first.includes(event))).toHaveLength(3);
+});
+
+test("an older recording gets the authored main events, and then the least seen", () => {
   const seenCurveballs = ["lock-down", "faster-updates"];
   const order = idsOf(nextCurveballs(events, roundOf([]), { ...recording, seenCurveballs }));
   expect([order[0], order.at(-1)]).toEqual(seenCurveballs);

@@ -4,12 +4,18 @@ import { findById, joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type AnalysisRequest, analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
-import { assessImpact } from "../evaluation/failures/assess-impact.ts";
-import { hasOwnStandby } from "../evaluation/failures/find-standby.ts";
-import { findTargets, hitsOne, nodesOn, pathsOf, targetsOf } from "../evaluation/failures/find-targets.ts";
+import { assessImpact, solveFailure } from "../evaluation/failures/assess-impact.ts";
+import {
+  findTargets,
+  hasOwnStandby,
+  hitsOne,
+  nodesOn,
+  pathsOf,
+  targetsOf,
+} from "../evaluation/failures/find-targets.ts";
 import { matchNodes } from "../evaluation/match-nodes.ts";
 import { isJourneyConnected } from "../evaluation/node-queries.ts";
-import { impacts } from "../questions/curveball-schema.ts";
+import { type Impact, impacts } from "../questions/curveball-schema.ts";
 import type { Curveball, Question } from "../questions/question.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
@@ -17,29 +23,30 @@ import { describeFailure, describeGivens } from "./describe-failure.ts";
 import { genericFailure, genericFailures, genericIdeas } from "./generic-failures.ts";
 import { mainEventCount, type PreparedCurveball, predictionId } from "./throw-curveball.ts";
 
-/** In the order of `impacts`. */
-const options: readonly string[] = [
-  "It keeps working",
-  "It succeeds, but background work stalls",
-  "It succeeds, but too slowly",
-  "Some or all requests fail",
-];
+const options: Readonly<Record<Impact, string>> = {
+  nothing: "It keeps working",
+  failover: "It fails until a failover, and then works",
+  stalls: "It succeeds, but background work stalls",
+  slow: "It succeeds, but too slowly",
+  "loses-data": "It loses writes or messages that it accepted",
+  fails: "Some or all requests keep failing",
+};
 
 /**
  * Returns the curveballs that apply to this design, with the main events first. A generic failure replaces a main event
  * whose role the design lacks.
  */
-export function prepareCurveballs(analyzed: AnalyzedDesign, { curveBalls }: Question): readonly PreparedCurveball[] {
+export function prepareCurveballs(analyzed: AnalyzedDesign, question: Question): readonly PreparedCurveball[] {
   const seen: TargetedCurveball["effects"][] = [];
   function prepare(curveball: Curveball): PreparedCurveball | null {
     const effects = findTargets(analyzed, curveball);
     if (!curveball.effects?.length) return { curveball, effects, prediction: null };
     if (seen.some((other) => sameJson(other, effects))) return null;
-    const prepared = withPrediction(analyzed, { curveball, effects });
+    const prepared = withPrediction(analyzed, question, { curveball, effects });
     if (prepared) seen.push(effects);
     return prepared;
   }
-  const authored = curveBalls.map(prepare);
+  const authored = question.curveBalls.map(prepare);
   const generic = genericFailures.flatMap((curveball) => prepare(curveball) ?? []);
   const filled = authored.flatMap((one, index) => one ?? generic.splice(0, Number(index < mainEventCount)));
   return [...filled, ...generic];
@@ -62,11 +69,15 @@ export function prepareFailure(request: FailureRequest): PreparedCurveball | nul
   const selector = { type, parts: [node.kind], take: "fullest" } as const;
   const says = describeFailure(analyzed, effect) ?? "";
   const curveball = genericFailure(`${type}-${checksum(target)}`, selector, genericIdeas[request.type], says);
-  return withPrediction(analyzed, { curveball, effects: [effect] });
+  return withPrediction(analyzed, request.question, { curveball, effects: [effect] });
 }
 
 /** Asks about the curveball's journey, or else the one that it affects most. */
-function withPrediction(analyzed: AnalyzedDesign, failure: TargetedCurveball): PreparedCurveball | null {
+function withPrediction(
+  analyzed: AnalyzedDesign,
+  question: Question,
+  failure: TargetedCurveball,
+): PreparedCurveball | null {
   const { design } = analyzed;
   const { curveball, effects } = failure;
   const [effect] = effects;
@@ -77,22 +88,20 @@ function withPrediction(analyzed: AnalyzedDesign, failure: TargetedCurveball): P
     ({ journey }) => journey === (named ?? journey) && isJourneyConnected(design, journey),
   );
   const affected = paths.filter((path) => nodesOn(path).some((id) => targets.includes(id)));
-  const results = (affected.length > 0 ? affected : paths).flatMap(
-    (path) => assessImpact(analyzed, failure, path) ?? [],
-  );
-  const worst = maxBy(results, (result) => impacts.indexOf(result.impact));
+  const solved = paths.length > 0 ? solveFailure(analyzed, failure) : null;
+  if (solved === null) return null;
+  const results = (affected.length > 0 ? affected : paths).map((path) => assessImpact(solved, path, question));
+  const worst = maxBy(results, ({ outcomes }) => impacts.indexOf(outcomes[0] ?? "nothing"));
   if (worst === undefined) return null;
 
-  const { journey, impact, holds, found, scaling } = worst;
+  const { journey, holds, found } = worst;
   const says = (hitsOne(curveball) && describeFailure(analyzed, effect)) || curveball.says;
   const asks = `What happens to ${journeyName(design, journey)}, as you drew it?`;
-  // Whether an overload or a slowdown shows as errors or as latency depends on timeouts and queue limits.
-  const accepted = [impact];
-  if (impact === "fails" && (scaling || effect.type === "slow")) accepted.push("slow");
+  const accepted = [...worst.outcomes];
   // If the author expects a cache to hold everything, as with a registry, it's fair to ignore its misses.
-  if (impact === "fails" && holds && curveball.outcome === "nothing") accepted.unshift("nothing");
+  if (accepted[0] === "fails" && holds && curveball.accepts === "stale") accepted.push("nothing");
   // To the user who waits for it, a live update that doesn't arrive has failed.
-  if (impact === "stalls" && !holds && findById(matchNodes(analyzed, ["@connection-holder"]), effect.target))
+  if (accepted.includes("stalls") && !holds && findById(matchNodes(analyzed, ["@connection-holder"]), effect.target))
     accepted.push("fails");
   const prediction: FollowUpQuestion = {
     id: predictionId(curveball.id),
@@ -100,10 +109,14 @@ function withPrediction(analyzed: AnalyzedDesign, failure: TargetedCurveball): P
     text: joinNonEmpty([says, describeGivens(analyzed, effect, worst), asks], " "),
     about: [...targets, journey],
     weight: 1,
-    answer: { type: "choice", options, right: accepted.map((one) => impacts.indexOf(one)) },
+    answer: {
+      type: "choice",
+      options: impacts.map((one) => options[one]),
+      right: accepted.map((one) => impacts.indexOf(one)),
+    },
     worked: `${found}.`,
     shows: targets,
-    supposed: effects,
+    supposed: solved.effects,
   };
   // An author's own pass criteria stay in charge.
   const check = curveball.expects.length === 0 && { journey };

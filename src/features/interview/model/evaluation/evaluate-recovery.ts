@@ -1,21 +1,26 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
+import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { evaluateCondition } from "./conditions.ts";
+import { findLostResult } from "./entities/check-entity.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
-import { assessImpact } from "./failures/assess-impact.ts";
-import { findTargets, pathsOf, targetsOf } from "./failures/find-targets.ts";
+import { assessImpact, type JourneyImpact, type Load, solveFailure } from "./failures/assess-impact.ts";
+import { findTargets, isStateful, pathsOf, targetsOf } from "./failures/find-targets.ts";
 import { isIn, isJourneyConnected } from "./node-queries.ts";
-import { holdsData } from "./sketch/data-movement.ts";
+import { overloadFailure } from "./overloaded-nodes.ts";
 
 export interface ActiveCurveball extends TargetedCurveball {
   /** The interview question's required traffic and SLOs, as changed by this and earlier curveballs. */
   readonly spec: Design;
 }
 
+/** The `advice` of a failure event is a hint. */
 export interface Recovery extends CheckResult {
   readonly marks?: readonly AnswerMark[];
 }
@@ -34,35 +39,52 @@ export function evaluateRecovery(
     return evaluateCondition({ id, test: { type: "all", of: expects } }, after, evaluateTest);
   }
   const path = pathsOf(analyzed).find((one) => one.journey === journey);
-  const isIntact = path && effects.length > 0 && isJourneyConnected(analyzed.design, journey);
-  const result = isIntact && assessImpact(analyzed, { curveball, effects }, path);
-  if (!result)
+  if (!path || effects.length === 0 || !isJourneyConnected(analyzed.design, journey))
     return {
       holds: false,
       at: [],
       found: "The design still needs what you removed. Restore it, and put it on the route",
     };
-  const { holds, found, marks, scaling } = result;
-  const advice = listFixes(analyzed.design, { curveball, effects }, scaling);
-  return { holds, found, marks, advice, at: [journey], supposed: effects };
+  const solved = solveFailure(analyzed, { curveball, effects });
+  if (solved === null) return { holds: null, at: [], found: "The design can't be analyzed with this failure" };
+  const impact = assessImpact(solved, path, request.question);
+  const { holds, found, marks } = impact;
+  const shown = { marks, at: [journey], supposed: solved.effects };
+  // A queue hides a provider's failure, but the journey still needs its result.
+  const lost = holds ? findLostResult(analyzed) : null;
+  if (lost?.at.some((node) => targetsOf(effects).includes(node))) return { ...lost, ...shown };
+  return { holds, found, advice: listFixes(analyzed, { curveball, effects }, impact), ...shown };
 }
 
 const degradations = {
-  delay: ", or put a queue in front of it",
-  skip: ", or label the call to it “optional”",
-  stale: ", or a cache for its responses",
+  delay: "You can also put a queue and a worker in front of it.",
+  skip: "You can also label the call to it “optional”.",
+  stale: "You can also cache its responses.",
 } as const;
 
-/** Names the kinds of edit that count. The design idea behind them is a hint. */
-function listFixes(design: Design, { curveball: { accepts }, effects }: TargetedCurveball, scaling?: string): string {
+/** Names the kinds of edit that count. The design idea behind them is the next hint. */
+function listFixes(analyzed: AnalyzedDesign, failure: TargetedCurveball, impact: JourneyImpact): string {
+  const { design } = analyzed;
+  const { curveball, effects } = failure;
+  const { busiest, outcomes } = impact;
   const [id = ""] = targetsOf(effects);
+  const name = nodeName(design, id);
+  const scaling = busiest && saturates(busiest.utilization) ? adviseOnLoad(analyzed, busiest) : undefined;
   const lacksCapacity = isIn(design, id, "server") && effects.some(({ type, amount }) => type !== "errors" && amount);
   if (lacksCapacity || edgesTo(design, id).length === 0) return scaling ?? "Add instances along the route.";
-  const canFailOver = holdsData(design, id) && effects.every(({ type }) => type === "down" || type === "cold");
-  const standby = canFailOver ? "a replica or a fallback for" : "a fallback beside";
-  const others = `${accepts ? degradations[accepts] : ""}${scaling ? ", or add capacity" : ""}`;
-  const name = nodeName(design, id);
-  return isIn(design, id, "server")
-    ? `This hits every instance of ${name}, in every zone. Draw “Backup ${name}” with the same connections in and out${others}.`
-    : `You can draw ${standby} ${name}${others}.`;
+  if (outcomes[0] === "loses-data" && isIn(design, id, "store"))
+    return `An async replica lacks the latest writes. Type “${name} with a standby” to replicate them synchronously.`;
+  const canFailOver = isStateful(design, id) && effects.every(({ type }) => type === "down" || type === "cold");
+  const standby = isStateful(design, id)
+    ? `Connect ${name} to a second one, so that it has the data, and connect the caller to that one too.`
+    : `This hits every instance of ${name}. Draw “Backup ${name}” with the same connections in and out.`;
+  const replica = canFailOver && `Or type “${name} with a replica”.`;
+  return joinNonEmpty([standby, replica, curveball.accepts && degradations[curveball.accepts], scaling], " ");
+}
+
+function adviseOnLoad(analyzed: AnalyzedDesign, { node, utilization }: Load): string | undefined {
+  const nodes = analyzed.report.nodes.map((row) =>
+    row.id === node ? { ...row, demandUtilization: utilization } : row,
+  );
+  return overloadFailure({ ...analyzed, report: { ...analyzed.report, nodes } }, node).advice;
 }

@@ -9,7 +9,7 @@ import { effect, maxItems, optional, test } from "./test-schema.ts";
 const { ratePerSecond, latencyTargets, availabilityTarget, consistency } = journeySchema.pipe[1].entries;
 
 /** The effects that a failure can have on a journey, mildest first. */
-export const impacts = ["nothing", "stalls", "slow", "fails"] as const;
+export const impacts = ["nothing", "failover", "stalls", "slow", "loses-data", "fails"] as const;
 export type Impact = (typeof impacts)[number];
 
 export const curveballSchema = recordOf({

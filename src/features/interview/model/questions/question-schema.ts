@@ -114,8 +114,10 @@ export const questionSchema = recordOf({
   entities: optional(listOf(entitySchema, maxItems)),
   /** The format of earlier releases, which is used only if `entities` is absent. */
   data: optional(listOf(dataFlow, maxItems)),
-  /** Hints for route inference, by journey ID. A CDN can serve a public journey. */
-  paths: optional(v.record(idSchema, recordOf({ hints, isPublic: optional(flag) }), "an object")),
+  /** Hints for route inference, by journey ID. A CDN can serve a public journey. A durable one can't lose a write. */
+  paths: optional(
+    v.record(idSchema, recordOf({ hints, isPublic: optional(flag), isDurable: optional(flag) }), "an object"),
+  ),
   /** Specialized components that are reasonable here, although no role or condition requires them. */
   extras: optional(sharedRoles),
   expects: listOf(

@@ -30,7 +30,7 @@ export function HintButton(): ReactElement {
 
   return (
     <>
-      <Tooltip content="A hint rules out staff level, but no other.">
+      <Tooltip content="Your review counts the hints that you take.">
         <Button variant="quiet" onClick={() => void request()}>
           Hint
         </Button>
@@ -46,7 +46,7 @@ export function HintButton(): ReactElement {
         }}
         onCancel={() => setSolution(null)}
       >
-        This problem then won't count toward your level.
+        This problem then won't count as passed.
       </ConfirmDialog>
     </>
   );

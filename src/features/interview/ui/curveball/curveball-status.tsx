@@ -9,7 +9,7 @@ import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
 import { useRecovery } from "./use-failure-marks.ts";
 
-/** Shows live whether the design survives the active curveball. If a person leads, they advise and move on. */
+/** Shows live whether the design survives the active curveball. If a person leads, they move on. */
 export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: ThrownCurveball }): ReactElement | null {
   const { log, round } = useInterview();
   const result = useRecovery(curveball.id);
@@ -20,9 +20,7 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
     <>
       <Bubble>
         <span role="status">
-          {isUnconfirmed
-            ? "Confirm the changed route to check your fix."
-            : describeStatus(result, feedback, round.isLed)}
+          {isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback)}
         </span>
       </Bubble>
       {!round.isLed && (
@@ -41,9 +39,9 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
 }
 
 /** Doesn't repeat the `feedback` on the prediction, which is just above. */
-function describeStatus(result: Recovery | null, feedback: string | undefined, isLed: boolean): string {
+function describeStatus(result: Recovery | null, feedback: string | undefined): string {
   if (result === null) return "Checking your design…";
   const found = `${result.found}.`;
-  const next = result.holds ? ["Your design handles this."] : ["Fix it on the canvas.", !isLed && result.advice];
-  return joinNonEmpty([found !== feedback && found, ...next], " ");
+  const next = result.holds ? "Your design handles this." : "Fix it on the canvas.";
+  return joinNonEmpty([found !== feedback && found, next], " ");
 }

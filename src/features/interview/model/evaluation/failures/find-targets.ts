@@ -1,9 +1,15 @@
-import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { edgesFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { idsOf } from "#src/core/util/collections.ts";
+import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Curveball } from "../../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";
+import { isIn } from "../node-queries.ts";
+import { fillsAny, isDistributedDatabase } from "../roles/shared-roles.ts";
+import { hasSetting } from "../sketch/assume-settings.ts";
 import { tracePaths } from "../sketch/trace-paths.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 
@@ -46,4 +52,41 @@ export function findTargets(
     });
     return targets.slice(0, 1).map((target) => ({ ...effect, target }));
   });
+}
+
+export function isStateful(design: Design, id: string): boolean {
+  const node = design.nodes.get(id);
+  if (node === undefined || node.kind === "cdn") return false;
+  return isIn(design, id, "store", "replica", "cache") || fillsAny(design, node, ["coordinator"]);
+}
+
+/** Returns true if the diagram replicates the component, and one instance can fail alone. Assumed standbys don't count. */
+export function hasOwnStandby({ design, sketch, analysis }: AnalyzedDesign, id: string): boolean {
+  const node = (sketch?.drawn ?? design).nodes.get(id);
+  if (node === undefined || !(isStateful(design, id) || isIn(design, id, "broker"))) return false;
+  if (!listOutages(analysis).some(({ scope, target }) => scope === "instance" && target === id)) return false;
+  const { standbys, replicasPerShard, copies, instances } = node.settings ?? {};
+  // A cache's instances divide its keys, so only copies protect them.
+  const count = Number(isIn(design, id, "cache") ? copies : instances);
+  return (
+    Boolean(standbys || replicasPerShard) ||
+    count > 1 ||
+    hasSetting(node, "members") ||
+    isDistributedDatabase(node, design)
+  );
+}
+
+/**
+ * Returns what an event means for this design. In a question, `errors` takes down all of a component, but `down` and
+ * `cold` hit one instance of a replicated one.
+ */
+export function toWhatIfEffect(analyzed: AnalyzedDesign, repaired: Design, effect: ScenarioEffect): ScenarioEffect {
+  const { type, target = "", amount } = effect;
+  if (type === "errors" && (amount ?? 1) === 1) return { ...omit(effect, "amount"), type: "down" };
+  if ((type !== "down" && type !== "cold") || amount !== undefined) return effect;
+  const hasReplica = edgesFrom(repaired, target).some(({ settings }) => settings?.["mode"] === "replication");
+  // `readRepairs` makes a cache's replica one of its own copies.
+  const isCopied = hasReplica && isIn(repaired, target, "cache");
+  if (isCopied || hasOwnStandby(analyzed, target)) return { type: "down", target, amount: 1 };
+  return hasReplica ? { type: "down", target } : effect;
 }

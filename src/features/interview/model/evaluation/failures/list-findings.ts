@@ -1,0 +1,195 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyVisits } from "#src/core/compile/entities/journey-visits.ts";
+import { writePathsOf } from "#src/core/compile/entities/write-paths.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { edgesTo } from "#src/core/design/queries.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { findById } from "#src/core/util/collections.ts";
+import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
+import { countErrors, describeJourneyImpact } from "#src/core/what-if/describe-journey-impact.ts";
+import {
+  describeBacklogs,
+  describeDataLoss,
+  describeFallbacks,
+  describeLoadImpact,
+  sentenceCase,
+} from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/core/what-if/outcome-change.ts";
+import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
+import type { Impact } from "../../questions/curveball-schema.ts";
+import type { TargetedCurveball } from "../../round/prompt-state.ts";
+import { isIn } from "../node-queries.ts";
+import type { JourneyPath } from "../sketch-reading.ts";
+import { nodesOn, targetsOf } from "./find-targets.ts";
+import type { RepairedDesign } from "./read-repairs.ts";
+
+/** A failure as a what-if question, with the result that the outage table has for it. */
+export interface SolvedFailure extends TargetedCurveball, RepairedDesign {
+  readonly consequence: Consequence;
+}
+
+/** One fact of a what-if result, and whether the question tolerates it. */
+export interface Finding {
+  readonly impact: Impact;
+  /** Another prediction that describes the same fact. */
+  readonly alsoTrue?: Impact;
+  readonly holds: boolean;
+  readonly text: string;
+}
+
+interface Situation extends SolvedFailure {
+  readonly path: JourneyPath;
+  readonly name: string;
+  readonly isWrite: boolean;
+  readonly isDurable: boolean;
+}
+
+/** Without an RTO, this separates an automatic failover from one that waits for an operator. */
+const maxFailoverMs = 5 * minuteMs;
+
+/** Lists what the result says about one journey. `isDurable` means that its writes can't be lost. */
+export function listFindings(solved: SolvedFailure, path: JourneyPath, isDurable: boolean): readonly Finding[] {
+  const { design, consequence } = solved;
+  const onPath = <Item extends { readonly node: string }>(items: readonly Item[]): readonly Item[] =>
+    items.filter(({ node }) => nodesOn(path).includes(ownerId(node)));
+  const own: Consequence = {
+    ...consequence,
+    saturated: onPath(consequence.saturated),
+    moreLoaded: [],
+    backlogs: onPath(consequence.backlogs),
+    dataLosses: onPath(consequence.dataLosses),
+    dropped: onPath(consequence.dropped),
+    goneWithout: onPath(consequence.goneWithout),
+    fallbacks: targetsOf(solved.effects).some((id) => nodesOn(path).includes(id)) ? consequence.fallbacks : [],
+  };
+  const name = journeyName(design, path.journey);
+  const isWrite = design.journeys.get(path.journey)?.operation === "write";
+  const situation = { ...solved, consequence: own, path, name, isWrite, isDurable };
+  const lasting = findLastingImpact(situation);
+  if (lasting?.impact === "fails" && !lasting.holds) return [lasting, ...findDataLosses(situation)];
+  const first = lasting ?? findSlowdown(situation) ?? findFailover(situation);
+  const later = [...findDataLosses(situation), ...findDelays(situation), ...findSkippedWork(situation)];
+  if (first !== null) return [first, ...later];
+  const details = describeFallbacks(design, { ...own, dropped: [] });
+  if (later.length === 0) return [survive(situation, details)];
+  return later.map((finding, index) =>
+    index === 0 ? { ...finding, text: `${name} succeeds. ${finding.text}` } : finding,
+  );
+}
+
+function survive({ name, path, consequence: { loss } }: Situation, details: readonly string[]): Finding {
+  const finding = { impact: "nothing", holds: true, text: [`${name} keeps working.`, ...details].join(" ") } as const;
+  // The result omits the requests in progress on a failed instance, and the delay of replicas and polling jobs.
+  if (loss.scope === "instance" && nodesOn(path).includes(loss.target)) return { ...finding, alsoTrue: "failover" };
+  const pauses = loss.scope === "part" && path.laterNodes.includes(loss.target) && details.length === 0;
+  return pauses ? { ...finding, alsoTrue: "stalls" } : finding;
+}
+
+function findLastingImpact(situation: Situation): Finding | null {
+  const { design, consequence, path, effects } = situation;
+  const own = findById(consequence.journeys, path.journey);
+  if (own === undefined) return null;
+  const impact = failsMoreOften(own) ? "fails" : "slow";
+  const rate = impact === "fails" ? ` (${formatRateOf(addedFailuresPerSecond(own))} fail)` : "";
+  const summary = `${sentenceCase(describeJourneyImpact(design, own))}${rate}.`;
+  // Whether an overload or a slowdown shows as errors or as latency depends on timeouts and queue limits.
+  const isQueued = isWorse(own) && (consequence.saturated.length > 0 || effects[0]?.type === "slow");
+  return {
+    impact,
+    ...(isQueued && { alsoTrue: impact === "fails" ? "slow" : "fails" }),
+    ...tolerateMisses(situation, [summary, ...describeLoadImpact(design, consequence)], isDown(own.after)),
+  };
+}
+
+/** The result lists only SLOs that are newly missed, so a journey that meets none needs its p99 compared. */
+function findSlowdown(situation: Situation): Finding | null {
+  const { analysis, effects, path, name } = situation;
+  if (!effects.some(({ type }) => type === "slow")) return null;
+  const [before, after] = [[], effects].map((applied) =>
+    itemById(
+      evaluateVariant(deployedBase(analysis, catalog), { effects: applied })?.report().journeys ?? [],
+      path.journey,
+    ),
+  );
+  const beforeMs = before?.latencyMs.p99;
+  const afterMs = after?.latencyMs.p99;
+  if (before?.targets.some(({ met }) => met) || !beforeMs || !afterMs || afterMs <= 2 * beforeMs) return null;
+  const text = `The p99 latency of ${name} goes from ${formatDurationMs(beforeMs)} to ${formatDurationMs(afterMs)}.`;
+  return { impact: "slow", ...tolerateMisses(situation, [text], false) };
+}
+
+/** If stale data is acceptable, it's enough that a cache in front of the failed component still serves its hits. */
+function tolerateMisses(
+  { analysis: { compiled }, curveball, effects, path }: Situation,
+  sentences: readonly string[],
+  isJourneyDown: boolean,
+): Pick<Finding, "holds" | "text"> {
+  const { originsOf } = writePathsOf(compiled, null);
+  const visits = journeyVisits(compiled)[compiled.model.journeyIds.indexOf(path.journey)] ?? [];
+  const origins = visits.flatMap(({ node }) => (node === null ? [] : originsOf(node)));
+  const isCached = origins.some(({ node }) => targetsOf(effects).includes(node.id));
+  const holds = curveball.accepts === "stale" && isCached && !isJourneyDown;
+  const tolerance = holds ? ["Only cache misses are affected, which is acceptable here."] : [];
+  return { holds, text: [...sentences, ...tolerance].join(" ") };
+}
+
+function findFailover({ design, consequence, path, name }: Situation): Finding | null {
+  const { transition: brief = consequence.interruption } = consequence;
+  if (brief === null) return null;
+  const phases = (brief.phases ?? [brief]).flatMap(({ journeys }) => findById(journeys, path.journey) ?? []);
+  if (phases.length === 0) return null;
+  const failed = countErrors(brief, (journey) => (journey.id === path.journey ? addedFailuresPerSecond(journey) : 0));
+  const harm = failed >= 1 ? `${formatCount(Math.round(failed))} ${name} requests fail` : `${name} is slow`;
+  const limitMs = design.requirements.recoveryTimeObjectiveMs ?? maxFailoverMs;
+  const holds = brief.lastsMs <= limitMs;
+  const tolerance = holds ? "A short failover is acceptable." : `It must take at most ${formatDurationMs(limitMs)}.`;
+  const text = `${harm} during the ${formatDurationMs(brief.lastsMs)} failover, and then it works again. ${tolerance}`;
+  return { impact: "failover", holds, text, ...(failed < 1 && { alsoTrue: "slow" }) };
+}
+
+function findDataLosses({ design, consequence, isWrite, isDurable }: Situation): readonly Finding[] {
+  return (isWrite ? consequence.dataLosses : []).map((loss) => {
+    const holds = loss.meetsRecoveryPoint ?? !isDurable;
+    const tolerance = holds ? "That's acceptable here." : "These writes can't be lost.";
+    return { impact: "loses-data", holds, text: `${describeDataLoss(design, loss)} ${tolerance}` };
+  });
+}
+
+function findDelays({ design, consequence, curveball: { accepts }, path, isWrite }: Situation): readonly Finding[] {
+  const { backlogs, saturated, fallbacks, loss } = consequence;
+  const behind = saturated.filter(({ node }) => path.laterNodes.includes(node) && backlogs.length === 0);
+  const parked = fallbacks.filter(
+    ({ node }) => isIn(design, node, "broker") && !isIn(design, loss.target, "broker") && backlogs.length === 0,
+  );
+  const sentences = [
+    ...describeBacklogs(design, consequence),
+    ...describeLoadImpact(design, { ...consequence, saturated: behind }),
+    ...parked.map(({ node }) => `Its work waits in ${nodeName(design, node)}.`),
+  ];
+  if (sentences.length === 0) return [];
+  // A queue can't answer a read.
+  const holds = (accepts === "delay" || accepts === "skip") && (isWrite || parked.length === 0);
+  const text = [...sentences, `This work ${holds ? "can" : "can't"} wait.`].join(" ");
+  const isLossy = backlogs.some(({ lostMessages, runsOutOfAttempts }) => lostMessages > 0 || runsOutOfAttempts);
+  return [{ impact: "stalls", holds, text, ...(isLossy && { alsoTrue: "loses-data" }) }];
+}
+
+function findSkippedWork({ design, consequence, curveball, effects, path, isWrite }: Situation): readonly Finding[] {
+  // The result counts a failed optional call to a cache as a miss, but a write skips a lock or a counter that way.
+  const skipped = targetsOf(effects.filter(({ type, amount }) => type === "down" && !amount)).filter(
+    (id) => nodesOn(path).includes(id) && edgesTo(design, id).some(({ settings }) => settings?.["optional"]),
+  );
+  const canSkip = curveball.accepts === "skip" || !isWrite;
+  const sentences = [
+    ...describeFallbacks(design, { ...consequence, fallbacks: [], goneWithout: [] }),
+    ...(canSkip || consequence.dropped.length > 0 ? [] : skipped).map((id) => `It skips ${nodeName(design, id)}.`),
+  ];
+  if (sentences.length === 0) return [];
+  const holds = curveball.accepts === "skip";
+  const text = [...sentences, `This work ${holds ? "can" : "can't"} be dropped.`].join(" ");
+  return [{ impact: "loses-data", alsoTrue: "stalls", holds, text }];
+}

@@ -1,0 +1,169 @@
+import { catalog } from "#library/catalog.ts";
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { hasDataOf } from "#src/core/compile/entities/has-data-of.ts";
+import { groupByOrder } from "#src/core/compile/resolve/call-group.ts";
+import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
+import { mapListedCalls } from "#src/core/design/route.ts";
+import { isNamedAsStandby } from "#src/core/inference/names/role-hints.ts";
+import { indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { mapNodes } from "../../questions/map-design.ts";
+import type { TargetedCurveball } from "../../round/prompt-state.ts";
+import type { AnalyzedDesign } from "../analyzed-design.ts";
+import { isIn, namesOf } from "../node-queries.ts";
+import { withAssumed, withValues } from "../sketch/assume-settings.ts";
+import { isStateful, targetsOf } from "./find-targets.ts";
+
+export interface RepairedDesign {
+  readonly design: Design;
+  readonly analysis: PreparedAnalysis;
+  /** Sentences that say what the reading assumed, and which standbys it left out. */
+  readonly notes: readonly string[];
+}
+
+/** A call to the failed component, and another connection from its caller. */
+interface Sibling {
+  readonly call: ResolvedEdge;
+  readonly other: ResolvedEdge;
+}
+
+/** A timeout of this many times the normal p99 cuts off almost no healthy call. */
+const timeoutFactor = 1.2;
+
+/**
+ * Adds the settings that a whiteboard leaves out around a failed component. An arrow from it to a second one of its
+ * type is replication, and an arrow from its caller to one is a fallback. The what-if analysis decides if they help.
+ */
+export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: TargetedCurveball): RepairedDesign {
+  const { design, analysis, report } = analyzed;
+  const { nodeById, incoming, outgoing } = analysis.compiled.resolved;
+  const [id = ""] = targetsOf(effects);
+  const failed = nodeById.get(id);
+  if (failed === undefined) return { design, analysis, notes: [] };
+  const isNew = ({ target }: ResolvedEdge): boolean => curveball.among?.includes(target.node.id) === false;
+  const isTwin = (edge: ResolvedEdge): boolean =>
+    edge.target.kind.role === failed.kind.role && (isNew(edge) || isNamedAsStandby(design, edge.target.node.id, id));
+  const isStaleCache = ({ other }: Sibling): boolean =>
+    curveball.accepts === "stale" && isNew(other) && other.target.kind.role === "cache" && !isTwin(other);
+  const isFallback = ({ call, other }: Sibling): boolean =>
+    other.condition === "fallback" &&
+    other.target.kind.id !== "dead-letter-queue" &&
+    (isNew(other) || (other.target.kind.role !== "broker" && backs(other, call, outgoing[call.source.index] ?? [])));
+
+  const calls = incoming[failed.index] ?? [];
+  const siblings = calls.flatMap((call) =>
+    (outgoing[call.source.index] ?? []).flatMap((other) => (other.target === failed ? [] : { call, other })),
+  );
+  const replication = isStateful(design, id) ? (outgoing[failed.index] ?? []).filter(isTwin) : [];
+  const base = siblings.filter(isStaleCache).reduce(withCacheInFront, replication.reduce(withReplica, design));
+  const standbys = siblings.filter((one) => !isStaleCache(one) && (isTwin(one.other) || isFallback(one)));
+  const normalMs = effects[0]?.type === "slow" ? (itemById(report.nodes, id)?.residenceMs.p99 ?? 0) : 0;
+
+  function read(used: readonly Sibling[], from: Design): RepairedDesign {
+    const needsGuard = (call: ResolvedEdge): boolean => {
+      const own = used.filter((one) => one.call === call).map(({ other }) => other);
+      return own.some(isNew) || ((call.optional || own.length > 0) && !call.edge.settings?.["timeoutMs"]);
+    };
+    const guarded = normalMs > 0 ? calls.filter(needsGuard) : [];
+    const guard = { timeoutMs: Math.ceil(timeoutFactor * normalMs), circuitBreaker: true };
+    const changed = withSettings(used.reduce(withStandby, from), guarded, guard);
+    const variant = changed === design ? null : evaluateVariant({ design: changed, catalog });
+    const assumed = `This assumes a timeout and a circuit breaker on calls to ${nodeName(design, id)}.`;
+    if (variant === null) return { design, analysis, notes: [] };
+    return { design: changed, analysis: variant.analysis, notes: guarded.length > 0 ? [assumed] : [] };
+  }
+  const proposed = read(standbys, base);
+  const gapOf = ({ other }: Sibling): string | null => describeGap(design, proposed, other.target.node.id, id);
+  const unfit = standbys.filter((one) => gapOf(one) !== null);
+  if (unfit.length === 0) return proposed;
+  const fit = standbys.filter((one) => !unfit.includes(one));
+  const rest = read(fit, unfit.map(({ other }) => other).reduce(withoutEdge, base));
+  return { ...rest, notes: [...rest.notes, ...unique(unfit.flatMap((one) => gapOf(one) ?? []))] };
+}
+
+/** A router's fallback backs all of its targets. */
+function backs(fallback: ResolvedEdge, call: ResolvedEdge, all: readonly ResolvedEdge[]): boolean {
+  const group = groupByOrder(all, all).find(({ edges }) => edges.some(({ index }) => index === call.index));
+  return call.source.kind.role === "router" || group?.fallbacks.includes(fallback) === true;
+}
+
+/** Says why a component can't do the failed one's job. Returns null if it can. */
+function describeGap(
+  drawn: Design,
+  { analysis: { compiled } }: RepairedDesign,
+  id: string,
+  failed: string,
+): string | null {
+  const standby = compiled.resolved.nodeById.get(id);
+  const original = compiled.resolved.nodeById.get(failed);
+  if (standby === undefined || original === undefined) return null;
+  const lead = `${nodeName(drawn, id)} can't take over, because it`;
+  // A queue only has to pass new messages on.
+  const isQueue = isIn(drawn, id, "broker");
+  if (!isQueue && (isStateful(drawn, failed) || isStateful(drawn, id)))
+    return hasDataOf(compiled, standby, original)
+      ? null
+      : `${lead} doesn't get the data of ${nodeName(drawn, failed)}.`;
+  const needed = callsFrom(drawn, failed).flatMap(({ target }) => (target === id ? [] : target));
+  if (callsFrom(drawn, id).length > 0 || (needed.length === 0 && !isQueue)) return null;
+  return `${lead} isn't connected to ${isQueue ? "a consumer" : namesOf(drawn, needed)}.`;
+}
+
+/** The analysis promotes only a database's drawn replicas, so a cache's replica becomes one of its own copies. */
+function withReplica(design: Design, edge: ResolvedEdge): Design {
+  const { node, kind, serving } = edge.source;
+  const copies = { instances: 2 * (serving?.instances ?? 1), copies: 2 };
+  const copied = mapNodes(design, (one) => (one === node && kind.role === "cache" ? withValues(one, copies) : one));
+  return withSettings(copied, [edge], { mode: "replication" });
+}
+
+function withCacheInFront(design: Design, { call, other }: Sibling): Design {
+  const onMiss = { condition: "miss", of: other.target.node.id } as const;
+  const listed = mapListedCalls(withoutEdge(design, other), ({ calls }) =>
+    calls.flatMap((one) => (one.edge === call.edge.id ? [{ edge: other.edge.id }, { ...one, ...onMiss }] : one)),
+  );
+  const lookup = { ...omit(other.edge, "guessed"), settings: { calls: call.edge.settings?.["calls"] ?? 1 } };
+  return withSettings(withEdges(listed, [lookup]), [call], onMiss);
+}
+
+/** A standby gets no normal traffic to be sized by, so it gets the failed component's size and connection settings. */
+function withStandby(design: Design, { call, other }: Sibling): Design {
+  // A primary waits for either of its synchronous replicas.
+  if (call.mode === "replication") return withSettings(design, [call, other], { mode: "replication", quorum: 1 });
+  const { node: original } = call.target;
+  const target = other.target.node.id;
+  const sized = mapNodes(withoutEdge(design, other), (node) =>
+    node.id === target && node.kind === original.kind ? withAssumed(node, original.settings ?? {}) : node,
+  );
+  // Nothing falls back from an async call, so the standby takes over its messages.
+  if (!callerWaits(call)) return withEdges(sized, [{ ...call.edge, target }]);
+  const { order } = call;
+  const settings = { ...omit(call.edge.settings ?? {}, "of"), condition: "fallback", order };
+  return withEdges(withSettings(sized, [call], { order }), [{ ...omit(other.edge, "guessed"), settings }]);
+}
+
+/** Keeps the settings that the candidate typed. */
+function withSettings(design: Design, calls: readonly ResolvedEdge[], settings: Settings): Design {
+  const ids = calls.map(({ edge }) => edge.id);
+  const set = (edge: DesignEdge): DesignEdge => ({
+    ...edge,
+    settings: { ...edge.settings, ...settings, ...userSettings(edge) },
+  });
+  return calls.length === 0 ? design : withEdges(design, lookUpAll(design.edges, ids).map(set));
+}
+
+function withEdges(design: Design, edges: readonly DesignEdge[]): Design {
+  return { ...design, edges: indexById([...design.edges.values(), ...edges]) };
+}
+
+function withoutEdge(design: Design, { edge: { id } }: ResolvedEdge): Design {
+  const unlisted = mapListedCalls(design, ({ calls }) => calls.filter(({ edge }) => edge !== id));
+  return { ...unlisted, edges: indexById([...design.edges.values()].filter((edge) => edge.id !== id)) };
+}
