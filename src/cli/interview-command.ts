@@ -12,6 +12,7 @@ import { designToQuestion } from "#src/features/interview/model/goals/design-to-
 import { flattenTest } from "#src/features/interview/model/questions/journey-keywords.ts";
 import { hasOwnJourneys, type Level, type Question } from "#src/features/interview/model/questions/question.ts";
 import { loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
+import { withDataFlows } from "#src/features/interview/model/questions/question-entities.ts";
 import { withPromptJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
@@ -34,7 +35,7 @@ export async function printQuestions(
 ): Promise<void> {
   if (id === undefined) return print(listQuestions(search, json));
   const question = await resolveQuestion(id);
-  if (json) return print(formatJson(question));
+  if (json) return print(formatJson(withDataFlows(question)));
   const { title, asks, facts, numbers } = question;
   print(
     [

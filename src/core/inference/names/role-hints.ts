@@ -17,7 +17,7 @@ interface HintedRole {
 const rootsOf = (text: string): Tokens =>
   new Set([...stemsOf(text)].map((stem) => stem.replace(/(?<=.{5}t)(?:ion|or)$/, "")));
 
-function hasHint(text: string, { hints = [] }: HintedRole): boolean {
+export function hasHint(text: string, { hints = [] }: HintedRole): boolean {
   return hasAny(rootsOf(text), rootsOf(hints.join(" ")));
 }
 

@@ -6,6 +6,8 @@ import { withJourneyKeywords } from "../questions/journey-keywords.ts";
 import type { Question } from "../questions/question.ts";
 import { type AnalyzedDesign, analyzeForEvaluation, type SketchFacts } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
+import { placeEntities } from "./entities/place-entities.ts";
+import { findDualWrites, withFallbackData } from "./entities/with-entities.ts";
 import { matchRoles, withThirdParties } from "./roles/match-roles.ts";
 import { applyFacts } from "./sketch/apply-facts.ts";
 import { assumeBest, assumeSettings } from "./sketch/assume-settings.ts";
@@ -13,7 +15,7 @@ import { findFlaws } from "./sketch/find-flaws.ts";
 import { findLooseEnds } from "./sketch/find-loose-ends.ts";
 import { findUnneeded } from "./sketch/find-unneeded.ts";
 import { resolveMissCalls } from "./sketch/resolve-miss-calls.ts";
-import { listSizes, sizeComponents } from "./sketch/size-components.ts";
+import { sizeComponents } from "./sketch/size-components.ts";
 import { tracePaths } from "./sketch/trace-paths.ts";
 import type { Confirmations } from "./sketch-reading.ts";
 
@@ -51,30 +53,33 @@ export function analyzeRequest(
     paths,
     journeyIds.filter((id) => question.paths?.[id]?.isPublic === true),
   );
+  const placements = placeEntities({ design, question, paths, confirmations });
   const reading = {
-    roles: matchRoles({ design, title: question.title, roles, paths, unneededIds, confirmations }),
+    roles: matchRoles({ design, question, roles, paths, unneededIds, placements, confirmations }),
     paths,
-    sizes: [],
     unneeded,
   };
   const sketch: SketchFacts = {
     reading,
     drawn: design,
-    flaws: [...findFlaws(design, question, paths, unneeded), ...findLooseEnds(design, question, paths)],
+    placements,
+    flaws: [
+      ...findFlaws(design, question, paths, unneeded),
+      ...findDualWrites(design, placements),
+      ...findLooseEnds(design, question, paths),
+    ],
     scaling: assumed.scaling,
     singleIds: assumed.singleIds,
     confirmations,
     atBest: once(() => {
       const best = assumeBest(given);
-      return analyzeForEvaluation(sizeComponents(best), journeyIds, effects, { ...sketch, scaling: best.scaling });
+      return analyzeForEvaluation(withFallbackData(sizeComponents(best), placements), journeyIds, effects, {
+        ...sketch,
+        scaling: best.scaling,
+      });
     }),
   };
   const given = applyFacts(assumed, question, sketch);
-  const sized = sizeComponents(given);
-  const analyzed = analyzeForEvaluation(sized, journeyIds, effects, sketch);
-  if (analyzed === null) return null;
-  return {
-    ...analyzed,
-    sketch: { ...sketch, reading: { ...reading, sizes: listSizes(assumed, analyzed.report) } },
-  };
+  const sized = withFallbackData(sizeComponents(given), placements);
+  return analyzeForEvaluation(sized, journeyIds, effects, sketch);
 }

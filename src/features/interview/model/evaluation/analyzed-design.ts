@@ -14,6 +14,7 @@ import type { Outage } from "#src/core/what-if/outage.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
 import type { Effect } from "../questions/question.ts";
+import type { Placement } from "./entities/place-entities.ts";
 import { matchNodes } from "./match-nodes.ts";
 import type { Scaling } from "./sketch/assume-settings.ts";
 import type { Flaw } from "./sketch/find-flaws.ts";
@@ -25,6 +26,7 @@ export interface SketchFacts {
   readonly reading: SketchReading;
   /** The design with its inferred paths, but without assumed settings and sizes. */
   readonly drawn: Design;
+  readonly placements: readonly Placement[];
   readonly flaws: readonly Flaw[];
   readonly scaling: ReadonlyMap<string, Scaling>;
   /** IDs of the components that the diagram leaves without a second instance or a replica. */

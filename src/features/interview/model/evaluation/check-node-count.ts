@@ -2,15 +2,16 @@ import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { getsWritesFrom } from "#src/core/inference/entities/follow-writes.ts";
 import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
+import { awaitedBy } from "./entities/journey-stores.ts";
 import type { CheckResult } from "./evaluate-test.ts";
 import { declaredRolesIn, formatPatterns, matchNodes, pathOf } from "./match-nodes.ts";
 import { isIn, namesOf } from "./node-queries.ts";
-import { getsDataFrom } from "./sketch/data-movement.ts";
 import { offRouteFailure } from "./sketch/preconditions.ts";
 
 const pathLabels = { "waited-for": "The sync path", later: "The async path", either: "The route" } as const;
@@ -56,7 +57,7 @@ function checkOrigins(
   const { design, sketch } = analyzed;
   if (after === undefined || sketch === null) return null;
   const origins = idsOf(matchNodes(analyzed, after));
-  const isFed = at.some((id) => getsDataFrom(sketch.drawn, id, origins, sketch.reading.paths));
+  const isFed = at.some((id) => getsWritesFrom(sketch.drawn, id, origins, awaitedBy(sketch.reading.paths)));
   const [from, to] = [namesOf(design, origins), namesOf(design, at)];
   if (atMost === 0)
     return {

@@ -8,13 +8,13 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import {
   appliesAtLevel,
   type Condition,
-  type DataFlow,
   type Dimension,
   type Level,
   type Question,
+  type QuestionEntity,
   type Test,
 } from "../questions/question.ts";
-import { dataFlowsOf } from "../questions/question-entities.ts";
+import { entitiesOf } from "../questions/question-entities.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { defaultAdvice } from "./default-advice.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
@@ -30,12 +30,13 @@ const survivesOne = (journey: string, pattern: string): Test => ({
 });
 
 /** A journey works if it gets the data that it needs, and its requests succeed. */
-function worksCondition(spec: Design, journey: string, data: readonly DataFlow[]): Condition {
-  const needed = data.filter(({ producedBy, neededBy }) =>
-    (neededBy.length > 0 ? neededBy : producedBy).includes(journey),
+function worksCondition(spec: Design, journey: string, entities: readonly QuestionEntity[]): Condition {
+  const needed = entities.filter(
+    ({ writtenBy = [], readBy = [], deliveries }) =>
+      readBy.includes(journey) || (writtenBy.includes(journey) && (readBy.length === 0 || deliveries !== undefined)),
   );
   const succeeds: Test = { type: "figure", figure: "answered", journey, atLeast: 0.99 };
-  const reaches = needed.length === 0 ? "" : `reach the ${joinWithAnd(needed.map(({ name }) => name))}, and `;
+  const reaches = needed.length === 0 ? "" : `reach the ${joinWithAnd(needed.map(({ plural }) => plural))}, and `;
   return {
     id: `answered-${journey}`,
     dimension: "structure",
@@ -44,20 +45,20 @@ function worksCondition(spec: Design, journey: string, data: readonly DataFlow[]
     test:
       needed.length === 0
         ? succeeds
-        : { type: "all", of: [...needed.map((flow): Test => ({ type: "data", data: flow, journey })), succeeds] },
+        : { type: "all", of: [...needed.map((entity): Test => ({ type: "data", entity, journey })), succeeds] },
   };
 }
 
 /** Returns the conditions that apply to every question. A sketch without retries gets no credit for safe ones. */
 function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDesign | null): readonly Condition[] {
   const { kind, roles } = question;
-  const data = dataFlowsOf(question);
+  const entities = roles === undefined ? [] : entitiesOf(question);
   const isSketch = roles !== undefined;
   const hasRetries = analyzed?.analysis.compiled.resolved.edges.some(({ retries }) => retries > 0) === true;
   const ids = [...spec.journeys.keys()];
   const none = (...rules: readonly string[]) => ({ type: "finding", none: rules }) as const;
   const slo = (type: SloResult["type"]) => ({ type: "slos", types: [type] }) as const;
-  const conditions = ids.map((id) => worksCondition(spec, id, isSketch ? data : []));
+  const conditions = ids.map((id) => worksCondition(spec, id, entities));
   const add = (id: string, dimension: Dimension, from: Level, text: string, test: Test) =>
     conditions.push({ id, dimension, from, says: text, test });
 
@@ -69,6 +70,7 @@ function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDe
       "Every copy of data is filled and read, and all work is consumed",
       none(flawRules.looseEnd),
     );
+  if (entities.length > 0) add("suitable-stores", "data", "junior", "Each store suits its data", { type: "stores" });
   const unneeded = isSketch ? [flawRules.unneeded] : ["structure.unneeded-part", "structure.unneeded-component"];
   add("needed", "structure", "mid", "The design has no unnecessary components", none(...unneeded));
   add(

@@ -2,16 +2,19 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
-import type { Role } from "../questions/question.ts";
+import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import type { EventOf, InterviewEventData } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
+import { type Placement, placeEntities, possibleHolders } from "./entities/place-entities.ts";
 import { isHandler } from "./node-queries.ts";
-import { candidatesForRole } from "./roles/match-roles.ts";
+import { candidatesForRole, withThirdParties } from "./roles/match-roles.ts";
+import { tracePaths } from "./sketch/trace-paths.ts";
 import type { Confirmations } from "./sketch-reading.ts";
 
 export interface PathState {
@@ -83,7 +86,7 @@ export function describeCorrections(recording: Recording): readonly string[] {
     const subject =
       event.type === "path"
         ? `route of "${journeyName(specOf(recording), event.journey)}"`
-        : `role "${recording.question.roles?.find(({ id }) => id === event.role)?.name ?? event.role}"`;
+        : `role "${roleName(recording.question, event.role)}"`;
     const names = nodeNames(lastDesign(recording), event.nodes).join(", ") || "none";
     return `The ${event.by === candidate ? "candidate" : "interviewer"} corrected the ${subject}: ${names}.`;
   });
@@ -92,14 +95,13 @@ export function describeCorrections(recording: Recording): readonly string[] {
 /** Returns null if the answer is outdated: its component was deleted, or another that could fill the role was added. */
 function currentRoleNodes(
   design: Design,
-  role: Role,
+  candidates: readonly string[],
   { nodes, among }: EventOf<"role">,
   round: Round,
 ): readonly string[] | null {
   // After a failure, a similar new component is its replica or fallback.
   const isSettled = nodes.length > 0 && round.curveballs.size > 0;
-  const isCurrent =
-    nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(candidatesForRole(design, role), among));
+  const isCurrent = nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(candidates, among));
   return isCurrent ? nodes : null;
 }
 
@@ -113,10 +115,15 @@ export function confirmationsOf(
   round: Round = roundOf(recording.events),
 ): Confirmations | undefined {
   if (!requiresConfirmation(recording) && round.roles.size + round.rates.size === 0) return undefined;
-  const roles = (recording.question.roles ?? []).flatMap((role) => {
-    const event = round.roles.get(role.id);
-    const nodes = event === undefined ? null : currentRoleNodes(design, role, event, round);
-    return nodes === null ? [] : [[role.id, nodes] as const];
+  const { question } = recording;
+  const candidatesById = new Map([
+    ...(question.roles ?? []).map((role) => [role.id, candidatesForRole(design, role)] as const),
+    ...entitiesOf(question).map((entity) => [placementId(entity), possibleHolders(design, entity)] as const),
+  ]);
+  const roles = [...candidatesById].flatMap(([id, candidates]) => {
+    const event = round.roles.get(id);
+    const nodes = event === undefined ? null : currentRoleNodes(design, candidates, event, round);
+    return nodes === null ? [] : [[id, nodes] as const];
   });
   return {
     journeys: listPaths(recording, design, round)
@@ -125,4 +132,16 @@ export function confirmationsOf(
     roles: Object.fromEntries(roles),
     rates: [...round.rates.values()],
   };
+}
+
+/** Returns where the question's entities live. An entity is listed once the diagram has a store that could hold it. */
+export function listPlacements(recording: Recording, drawn: Design, round: Round): readonly Placement[] {
+  const { question } = recording;
+  if (question.roles === undefined) return [];
+  const design = withThirdParties(withoutShapes(drawn), question.roles);
+  const confirmations = confirmationsOf(recording, drawn, round);
+  const paths = tracePaths(design, [...specOf(recording, drawn).journeys.keys()], confirmations) ?? [];
+  return placeEntities({ design, question, paths, confirmations }).filter(
+    ({ entity, holders }) => holders.length + possibleHolders(design, entity).length > 0,
+  );
 }

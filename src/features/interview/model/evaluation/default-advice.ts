@@ -59,7 +59,9 @@ export function defaultAdvice(test: Test, { at }: CheckResult, analyzed: Analyze
           ? availabilityAdvice
           : latencyAdvice;
     case "data":
-      return `Add a component that keeps the ${test.data.name}, and name it for them.`;
+      return `Add a component that keeps the ${test.entity.plural}, and name it for them.`;
+    case "stores":
+      return "Keep each entity in a store that suits it.";
     case "finding":
       return "Fix the risk at the highlighted components.";
     case "all":

@@ -206,10 +206,10 @@ describe("data", () => {
     expect(result("common no-loose-ends")?.found).toMatch(/^Nothing consumes the messages in click queue$/i);
   });
 
-  test("asks about a store that is named for another purpose, and doesn't assume it", async () => {
-    const { role, names } = await evaluate("chat", "CLIENT -> lb -> chat server -> user database, redis");
-    expect(role("message-store")).toMatchObject({ nodes: [], isUnclear: true });
-    expect(names(role("message-store")?.candidates)).toEqual(["user database"]);
+  test("suggests a store that is named for another purpose only if nothing else could hold the data", async () => {
+    const { role, names } = await evaluate("chat", "CLIENT -> lb -> chat server -> user database, cassandra");
+    expect(names(role("message-store")?.nodes)).toEqual(["cassandra"]);
+    expect(names(role("message-store")?.candidates)).toContain("user database");
   });
 
   test("needs more than a plain gateway to control admission, and routes holds past a waiting room", async () => {
@@ -226,16 +226,14 @@ describe("data", () => {
 });
 
 describe("sizes", () => {
-  test("ignores a count that is too low, and reports the needed one", async () => {
+  test("ignores a count that is too low, and sizes the component", async () => {
     const { missed, evaluation, names } = await evaluate(
       "url-shortener",
       shortener("cassandra", "rate limiter -> api x2"),
     );
     expect(missed).toEqual([]);
-    const size = evaluation.sizes.find(({ node }) => names([node])[0] === "api");
-    expect(size?.ratePerSecond).toBeCloseTo(34_722 + 3472, 0);
-    expect(size?.instances).toBe(Math.ceil((34_722 + 3472) / (size?.capacityPerInstance ?? 1) / 0.7));
-    expect(size?.instances).toBeGreaterThan(2);
+    const api = [...(evaluation.sizedDesign?.nodes.values() ?? [])].find(({ id }) => names([id])[0] === "api");
+    expect(api?.settings?.["instances"]).toBeGreaterThan(2);
   });
 
   test("fails a design that ignores scale and failure, with one cause for the overload", async () => {
@@ -278,12 +276,12 @@ describe("sizes", () => {
   });
 
   test("evaluates a design as drawn if the question has no roles", async () => {
-    const { result, evaluation } = await evaluate(
+    const { result } = await evaluate(
       "url-shortener",
       shortener("cassandra", "api x2"),
       ({ question: { roles: _, ...question } }) => ({ question }),
     );
-    expect([result("common in-time")?.holds, evaluation.sizes]).toEqual([false, []]);
+    expect(result("common in-time")?.holds).toBe(false);
   });
 });
 

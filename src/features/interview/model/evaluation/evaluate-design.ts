@@ -58,7 +58,7 @@ function sizedForCanvas(request: AnalysisRequest, judged: Design): Design | unde
   const { design } = request;
   const ratesOf = (of: Design) => [...of.journeys.values()].map((journey) => journeyRatePerSecond(of, journey)).join();
   if (ratesOf(design) !== ratesOf(judged)) return analyzeRequest({ ...request, spec: design })?.design;
-  return { ...applySpec(judged, design), requirements: design.requirements };
+  return { ...applySpec(judged, design), requirements: design.requirements, entities: design.entities };
 }
 
 export const formatPeakMultiple = (multiple: number): string => `${formatLimit(multiple)} peak load`;

@@ -8,10 +8,10 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
-import { checkData } from "./check-data.ts";
 import { checkMetric } from "./check-metric.ts";
 import { checkNodeCount } from "./check-node-count.ts";
 import { checkOutage } from "./check-outage.ts";
+import { checkEntity, checkStoreTypes } from "./entities/check-entity.ts";
 import { matchNodes, pathOf } from "./match-nodes.ts";
 import { isIn } from "./node-queries.ts";
 import { describeOverload, overloadFailure } from "./overloaded-nodes.ts";
@@ -79,9 +79,9 @@ function check(test: Test, analyzed: AnalyzedDesign): CheckResult {
     case "finding":
       return checkFindings(test, analyzed);
     case "data":
-      return analyzed.sketch === null
-        ? inconclusive("Only sketches have this check")
-        : checkData(test, analyzed, analyzed.sketch);
+      return checkEntity(test, analyzed);
+    case "stores":
+      return checkStoreTypes(analyzed);
     case "slos":
       return checkSlos(test, analyzed);
     case "all":

@@ -33,6 +33,3 @@ export function isJourneyConnected(design: Design, journey: string): boolean {
   );
   return [...reached].some((id) => isHandler(design, id));
 }
-
-export const getsBatches = (design: Design, id: string): boolean =>
-  edgesTo(design, id).some(({ settings }) => Number(settings?.["batch"]) > 1);

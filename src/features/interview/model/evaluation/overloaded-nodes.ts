@@ -29,7 +29,7 @@ export function findOverloadedNode({ report, sketch }: AnalyzedDesign, journey: 
 }
 
 /** Components that saturate at loads within this factor of each other tie as the bottleneck. */
-export const tieFactor = 1.1;
+const tieFactor = 1.1;
 
 const maxListedNodes = 3;
 

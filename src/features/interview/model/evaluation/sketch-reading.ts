@@ -20,6 +20,8 @@ export interface RoleMatch {
   readonly nodes: readonly string[];
   /** Every node that could fill the role, likeliest first. */
   readonly candidates: readonly string[];
+  /** Set if the nodes are where an entity lives. `records` names it, as in "seat sales". */
+  readonly entity?: { readonly records: string; readonly isSuggested: boolean };
   /** Nodes that are named for the role, but that none of its journeys uses. */
   readonly offRoute?: readonly string[];
   /** True if the diagram doesn't show which candidate fills the role, and no confirmation settles it. */
@@ -36,16 +38,6 @@ export interface JourneyPath {
   readonly isConfirmed: boolean;
 }
 
-/** The instances that a stateless component needs at peak load. Managed services have no size. */
-export interface ComponentSize {
-  readonly node: string;
-  /** The count that the sizing policy recommends. */
-  readonly instances: number;
-  readonly ratePerSecond: number;
-  /** The assumed capacity of one instance. Show it to the candidate before asking for a count. */
-  readonly capacityPerInstance: number;
-}
-
 export interface UnneededComponent {
   readonly node: string;
   /** A sentence without a trailing period. */
@@ -56,13 +48,12 @@ export interface UnneededComponent {
 export interface SketchReading {
   readonly roles: readonly RoleMatch[];
   readonly paths: readonly JourneyPath[];
-  readonly sizes: readonly ComponentSize[];
   readonly unneeded: readonly UnneededComponent[];
 }
 
-export const emptyReading: SketchReading = { roles: [], paths: [], sizes: [], unneeded: [] };
+export const emptyReading: SketchReading = { roles: [], paths: [], unneeded: [] };
 
-/** Lists the paths and roles that the evaluation assumed, one per line. */
+/** Lists the paths, stores, and roles that the evaluation assumed, one per line. */
 export function describeReading(design: Design, { paths, roles }: SketchReading): readonly string[] {
   const names = (ids: readonly string[]): string => nodeNames(design, ids).join(", ");
   return [
@@ -70,7 +61,9 @@ export function describeReading(design: Design, { paths, roles }: SketchReading)
       ({ journey, nodes, laterNodes }) =>
         `Route of "${journeyName(design, journey)}": ${names(nodes)}${laterNodes.length === 0 ? "" : `; async: ${names(laterNodes)}`}`,
     ),
-    ...roles.map(({ name, nodes, candidates, isUnclear }) => {
+    ...roles.map(({ name, nodes, candidates, isUnclear, entity }) => {
+      if (entity !== undefined)
+        return `The ${entity.records} live in: ${names(nodes) || "no store"}${entity.isSuggested ? " (suggested)" : ""}`;
       const others = excluding(candidates, nodes);
       return `Role "${name}": ${names(nodes) || "missing"}${isUnclear ? ` (unclear; could be ${names(others)})` : ""}`;
     }),

@@ -1,3 +1,4 @@
+import { compareNames } from "#src/core/inference/names/role-hints.ts";
 import type { ModelAnswer } from "./model-answer.ts";
 import type { DataFlow, Question, QuestionEntity, Role, SharedRoleId } from "./question.ts";
 
@@ -30,8 +31,29 @@ export function writersOf(entity: QuestionEntity, question: Question): readonly 
   return [...new Set(lineageOf(entity, question).flatMap(({ writtenBy = [] }) => writtenBy))];
 }
 
+/** A `role` event with this ID says where the entity lives. */
+export function placementId({ id, role }: QuestionEntity): string {
+  return role ?? `holds-${id}`;
+}
+
+/** Names the role or the entity's store that a `role` event is about. */
+export function roleName(question: Question, id: string): string {
+  const role = question.roles?.find((each) => each.id === id);
+  const entity = entitiesOf(question).find((each) => placementId(each) === id);
+  return role?.name ?? (entity === undefined ? id : `store for the ${entity.plural}`);
+}
+
+export function wordsFor({ name, plural, hints = [] }: QuestionEntity): readonly string[] {
+  return [name, plural, ...hints];
+}
+
+/** Returns true if a name shares a word with an entity's names or hints. */
+export function mayMean(name: string, entity: QuestionEntity): boolean {
+  return wordsFor(entity).some((word) => compareNames({ id: name }, { id: word }) !== "different");
+}
+
 export function isMemoryEnough({ stores = durableStores, namedStores = [] }: QuestionEntity): boolean {
-  return [...stores, ...namedStores].includes("cache");
+  return [...stores, ...namedStores].includes("cache") || stores.includes("service");
 }
 
 function flowToEntity(flow: DataFlow, { roles = [] }: Question): QuestionEntity {
@@ -99,4 +121,8 @@ export function dataFlowsOf(question: Question): readonly DataFlow[] {
     ...(entity.via && { via: entity.via }),
     ...(isMemoryEnough(entity) && { isTransient: true }),
   }));
+}
+
+export function withDataFlows(question: Question): Question {
+  return question.entities === undefined ? question : { ...question, data: dataFlowsOf(question) };
 }

@@ -116,8 +116,9 @@ export type Curveball = Question["curveBalls"][number];
  */
 export type Test =
   | Parsed<(typeof simpleTests)[keyof typeof simpleTests]>
-  /** Derived from the question's `data`. A file can't contain it. */
-  | { readonly type: "data"; readonly data: DataFlow; readonly journey: string }
+  /** Derived from the question's entities. A file can't contain it. */
+  | { readonly type: "data"; readonly entity: QuestionEntity; readonly journey: string }
+  | { readonly type: "stores" }
   | { readonly type: "all" | "any"; readonly of: readonly Test[] };
 
 export type TestOfType<Type extends Test["type"]> = Extract<Test, { readonly type: Type }>;

@@ -3,6 +3,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { ascending, findById, groupBy } from "#src/core/util/collections.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
+import { roleName } from "../questions/question-entities.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { eventKey, type Recording, specOf } from "../recording/recording.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
@@ -60,7 +61,7 @@ function describeEvent(event: InterviewEvent, recording: Recording): Partial<Tim
         relatedIds: [...event.nodes, ...event.edges],
       };
     case "role": {
-      const name = question.roles?.find(({ id }) => id === event.role)?.name ?? event.role;
+      const name = roleName(question, event.role);
       return {
         text:
           event.nodes.length === 0

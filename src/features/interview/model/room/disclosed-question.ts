@@ -2,7 +2,8 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { expectedRolesOf } from "../evaluation/sketch/find-unneeded.ts";
 import type { ModelAnswer } from "../questions/model-answer.ts";
-import { type Question, sharedRoleIds, topics } from "../questions/question.ts";
+import { type Question, type QuestionEntity, sharedRoleIds, topics } from "../questions/question.ts";
+import { entitiesOf } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf, stableStringify } from "../recording/recording.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { currentSpec } from "../round/requirement-changes.ts";
@@ -15,7 +16,7 @@ const isEvaluated = ({ curveballs, endedAtMs }: Round): boolean => curveballs.si
  * Returns the subset of the question that a remote candidate may see: the prompt, clients, and journeys, and the
  * facts that are due. Deep dives and failures arrive only as events.
  * The candidate's machine checks the design, so the design step discloses the
- * roles and their values, and the first curveball or the end discloses those and all rates and SLOs.
+ * entities, the roles, and their values, and the first curveball or the end discloses those and all rates and SLOs.
  */
 export function disclosedQuestion(recording: Recording, round: Round): Question {
   const { question } = recording;
@@ -83,9 +84,14 @@ function withoutAnswers(question: Question, round: Round): Question {
     curveBalls: [],
     followUps: [],
     traps: [],
+    ...(sharesRoles && question.entities && { entities: entitiesOf(question).map(withoutModelAnswer) }),
     // The conditions are withheld, so `extras` also lists the roles that they expect.
     ...(sharesRoles && roles && { roles, ...(paths && { paths }), extras: [...expectedRolesOf(question)] }),
   };
+}
+
+function withoutModelAnswer({ key: _key, fields: _fields, store: _store, ...entity }: QuestionEntity): QuestionEntity {
+  return entity;
 }
 
 /** Removes the placeholders for undisclosed answers, which can't arrive after the interview ends. */

@@ -139,7 +139,9 @@ export const eventFields = {
   hint: { item: label, level: v.picklist([1, 2, 3], "1, 2, or 3"), text: longText, at: optional(ids) },
   /** The journey is confirmed to pass through these nodes and edges. `route` becomes its route in the design. */
   path: { journey: idSchema, nodes: ids, edges: ids, route: optional(routeSchema), isCorrection },
-  /** `nodes` fill the role, and is empty if none does. `among` lists the nodes that could fill it at the time. */
+  /**
+   * `nodes` fill the role or hold the entity, and is empty if none does. `among` lists the nodes that could at the time.
+   */
   role: { role: idSchema, nodes: ids, among: ids, isCorrection },
   "deep-dive-started": { id: idSchema, title: label, prompt: longText, curveball: optional(idSchema) },
   /** Computed when the wrap-up is locked. `nodes` are correct answers. Others are wrong only if `isCertain` is set. */

@@ -5,7 +5,7 @@ import type { Assessment } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";
 import { assessEstimates } from "./assess-estimates.ts";
 import { assessTopics } from "./assess-topics.ts";
-import { checkEndpoints, checkKeys, checkWrites } from "./data-model.ts";
+import { checkEndpoints, checkEntities, checkKeys, checkWrites } from "./data-model.ts";
 import { checkFeatures } from "./features.ts";
 
 /** Checks the requirements, entities, and API. They're optional, so an empty note has no checks. */
@@ -14,6 +14,7 @@ export function assessNotes(recording: Recording, round: Round, design: Design):
   const spec = specOf(recording, design);
   const checks = [
     ["features", "requirements", "Your requirements cover the main features", checkFeatures(recording, round, design)],
+    ["entities listed", "entities", "Your entities cover the journeys", checkEntities(design, recording.question)],
     ["entities keys", "entities", "Every entity has a key", checkKeys(design)],
     ["api journeys", "api", "Every journey has an endpoint", checkEndpoints(design, spec, recording.question)],
     ["api writes", "api", "No write uses GET", checkWrites(design, spec)],

@@ -5,6 +5,7 @@ import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { parseEntity } from "#src/core/design/text/parse-entity.ts";
 import { excluding, findById } from "#src/core/util/collections.ts";
 import type { Question } from "../questions/question.ts";
+import { entitiesOf, mayMean } from "../questions/question-entities.ts";
 import type { Check } from "../round/assessment.ts";
 import { quoteNames } from "./features.ts";
 import { clearBest, journeyScore } from "./match-journey.ts";
@@ -26,6 +27,18 @@ function listEndpoints(design: Design): readonly Endpoint[] {
     .map((line) => parseEndpoint(line.replace(/^(.+?)[\s:]+((?:GET|POST|PUT|PATCH|DELETE) \/.*)/, "$2 $1")))
     .flatMap((parsed) => (parsed.ok ? { id: "", ...parsed.value } : []));
   return [...design.endpoints.values(), ...noted];
+}
+
+/** Names the entities that the question's journeys write or read, but that the notes lack. Derived copies can wait. */
+export function checkEntities(design: Design, question: Question): Check | null {
+  const noted = listEntities(design).map(entityName);
+  const needed = entitiesOf(question).filter(({ key, from }) => key !== undefined && from === undefined);
+  if (noted.length === 0 || needed.length === 0) return null;
+  const missing = needed.filter((entity) => !noted.some((name) => mayMean(name, entity)));
+  const advice = "List the records that each journey writes or reads before you choose their stores.";
+  if (missing.length === 0) return { isMet: true, evidence: "You list every entity that the journeys need.", advice };
+  const names = formatNameList(missing.map(({ name }) => name));
+  return { isMet: false, evidence: `Your entities have nothing like ${names}, which the journeys need.`, advice };
 }
 
 /** A list of names is a usual first step, so a missing key leaves the check unassessed. */

@@ -13,11 +13,12 @@ import {
 import { changePhase } from "#src/features/interview/state/change-phase.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
+import { PlacementList } from "./placement-list.tsx";
 import { RoleQuestions } from "./role-questions.tsx";
 import { RouteList } from "./route-list.tsx";
 import { UnusedConnections } from "./unused-connections.tsx";
 
-/** Asks the candidate to confirm how the diagram was read: its routes, and then any unclear role or rate. */
+/** Asks the candidate to confirm how the diagram was read: its routes and stores, and then any unclear role or rate. */
 export function DesignChecks(): ReactElement {
   const { round } = useInterview();
   const paths = usePaths();
@@ -56,6 +57,7 @@ function RouteQuestion({ paths }: { readonly paths: readonly PathState[] }): Rea
           : task}
       </Bubble>
       {paths.length > 0 && <RouteList paths={paths} />}
+      {paths.every(({ path }) => path !== null) && <PlacementList />}
       {paths.some(({ path }) => path !== null) && (
         <Replies>
           <Button variant="primary" onClick={confirm}>

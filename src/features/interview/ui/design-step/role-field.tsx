@@ -26,7 +26,7 @@ export function RoleField({ design, role, nodes, onChange }: RoleFieldProps): Re
   }));
   return (
     <SelectField
-      label={`Which component is your ${role.name}?`}
+      label={role.entity ? `Where do the ${role.entity.records} live?` : `Which component is your ${role.name}?`}
       value={nodes?.join() ?? "?"}
       options={nodes ? options : [{ value: "?", label: "Choose a component", disabled: true }, ...options]}
       onChange={(value) => onChange(role.id, value.split(",").filter(Boolean))}

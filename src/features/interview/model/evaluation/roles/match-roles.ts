@@ -9,9 +9,11 @@ import {
   hasPurposeInName,
   statesOtherPurpose,
 } from "#src/core/inference/names/role-hints.ts";
-import { excluding, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
+import { excluding, findById, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
-import type { Role, SharedRoleId } from "../../questions/question.ts";
+import type { Question, Role, SharedRoleId } from "../../questions/question.ts";
+import { placementId, roleName } from "../../questions/question-entities.ts";
+import { type Placement, possibleHolders } from "../entities/place-entities.ts";
 import { categoryOf, isIn, nodesOf } from "../node-queries.ts";
 import type { Confirmations, JourneyPath, RoleMatch } from "../sketch-reading.ts";
 import { fillsAny } from "./shared-roles.ts";
@@ -36,16 +38,18 @@ export function namedForRole(design: Design, role: Role): readonly DesignNode[] 
 
 interface RoleContext {
   readonly design: Design;
-  /** The question's title. A component that's named for the whole system can fill any role. */
-  readonly title: string;
+  readonly question: Question;
   readonly roles: readonly Role[];
   readonly paths: readonly JourneyPath[];
   readonly unneededIds: ReadonlySet<string>;
+  readonly placements: readonly Placement[];
   readonly confirmations: Confirmations | undefined;
 }
 
 export function matchRoles(context: RoleContext): readonly RoleMatch[] {
-  return context.roles.flatMap((role) => {
+  const stores = context.placements.map((placement) => storeMatch(context, placement));
+  const roles = context.roles.flatMap((role) => {
+    if (stores.some(({ id }) => id === role.id)) return [];
     const { likeliest, others, isUnclear } = rankCandidates(context, role);
     const confirmed = new Map(Object.entries(context.confirmations?.roles ?? {})).get(role.id);
     const nodes = confirmed?.filter((id) => context.design.nodes.has(id)) ?? likeliest;
@@ -60,6 +64,21 @@ export function matchRoles(context: RoleContext): readonly RoleMatch[] {
       isUnclear: isUnclear && confirmed === undefined && offRoute.length === 0,
     };
   });
+  return [...stores.filter((store) => findById(stores, store.id) === store), ...roles];
+}
+
+/** An entity's holders fill its role. If one of them suits it, the others are only copies. */
+function storeMatch({ design, question }: RoleContext, { entity, holders, isAnswered, suits }: Placement): RoleMatch {
+  const id = placementId(entity);
+  const nodes = holders.some(suits) ? holders.filter(suits) : holders;
+  return {
+    id,
+    name: roleName(question, id),
+    nodes: unique([...nodes, ...nodes.flatMap((node) => replicasOf(design, node))]),
+    candidates: unique([...nodes, ...possibleHolders(design, entity)]),
+    isUnclear: false,
+    entity: { records: entity.plural, isSuggested: !isAnswered },
+  };
 }
 
 function replicasOf(design: Design, id: string): readonly string[] {
@@ -70,7 +89,7 @@ function replicasOf(design: Design, id: string): readonly string[] {
 }
 
 function rankCandidates(
-  { design, title, roles, paths, unneededIds }: RoleContext,
+  { design, question, roles, paths, unneededIds }: RoleContext,
   role: Role,
 ): { readonly likeliest: readonly string[]; readonly others: readonly string[]; readonly isUnclear: boolean } {
   const candidates = candidatesForRole(design, role).filter((id) => !unneededIds.has(id));
@@ -89,7 +108,8 @@ function rankCandidates(
   const named = namedForRole(design, role)
     .filter(({ id }) => !unneededIds.has(id))
     .filter(isInvolved);
-  const subject = [title, role.name, ...(role.journeys ?? []).map((id) => journeyName(design, id))].join(" ");
+  // A component that's named for the whole system can fill any role.
+  const subject = [question.title, role.name, ...(role.journeys ?? []).map((id) => journeyName(design, id))].join(" ");
   // A third party is named for its vendor, and a component that pushes to clients can push anything.
   const isFree = (node: DesignNode): boolean =>
     categoryOf(node) === "external" ||

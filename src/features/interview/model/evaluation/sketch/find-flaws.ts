@@ -2,12 +2,9 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
-import { listedCalls } from "#src/core/design/route.ts";
-import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { isOwnPrompt, type Question } from "../../questions/question.ts";
-import { categoryOf, isIn, namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
+import { namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
 import type { JourneyPath, UnneededComponent } from "../sketch-reading.ts";
 
@@ -51,11 +48,7 @@ export function findFlaws(
       ...(unneeded.length > maxUnneeded && { capsLevel: true }),
     }),
   );
-  return [
-    ...overall,
-    ...paths.flatMap((path) => findPrivateData(design, question, path)),
-    ...paths.flatMap((path) => findSeveralDatabases(design, path)),
-  ];
+  return [...overall, ...paths.flatMap((path) => findPrivateData(design, question, path))];
 }
 
 /** Returns true if the diagram says that a CDN caches only static files and passes other requests through. */
@@ -88,35 +81,4 @@ function findPrivateData(design: Design, question: Question, { journey, nodes }:
       advice: `Route ${name} around ${cdnName}, or label the connection "static assets". A shared cache can return stale data, or another user's.`,
     },
   ];
-}
-
-function findSeveralDatabases(design: Design, { journey, nodes, edges }: JourneyPath): readonly Flaw[] {
-  if (design.journeys.get(journey)?.operation !== "write") return [];
-  const calls = lookUpAll(design.edges, edges).filter(({ id, source, settings = {} }) => {
-    const listed = listedCalls(design.journeys.get(journey) ?? {}, source)?.filter(({ edge }) => edge === id);
-    return listed?.some(({ operation }) => operation !== "read") ?? settings["operation"] !== "read";
-  });
-  return nodes.flatMap((caller): readonly Flaw[] => {
-    if (!isIn(design, caller, "server")) return [];
-    const stores = calls
-      .flatMap(({ source, target }) => (source === caller ? (design.nodes.get(target) ?? []) : []))
-      .filter(
-        (node) =>
-          categoryOf(node) === "store" && fillsAny(design, node, ["database", "search-index", "analytics-store"]),
-      );
-    // Databases of one type are shards or copies, and named ones store different data.
-    if (new Set(stores.filter((node) => !hasPurpose(design, node)).map(({ kind }) => kind)).size < 2) return [];
-    const ids = idsOf(stores);
-    const [name, callerName] = [quoteJourney(design, journey), nodeName(design, caller)];
-    return [
-      {
-        rule: flawRules.severalDatabases,
-        nodes: [caller, ...ids],
-        journey,
-        found: `${callerName} writes each ${name} request to ${namesOf(design, ids)}, so they disagree if one write fails`,
-        advice:
-          "Write each record to one database, and update any others from a queue or a change stream. If they store different data, name each one for what it stores.",
-      },
-    ];
-  });
 }

@@ -2,6 +2,7 @@ import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.t
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { needsTarget } from "#src/core/inference/check-traffic.ts";
+import { holdsData, isFed } from "#src/core/inference/entities/follow-writes.ts";
 import { hasPurposeInName, isRead, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -11,7 +12,6 @@ import { categoryOf, isIn, sourcesOf } from "../node-queries.ts";
 import { namedForRole } from "../roles/match-roles.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
-import { holdsData, isFed } from "./data-movement.ts";
 import { type Flaw, flawRules } from "./find-flaws.ts";
 
 type Routes = readonly JourneyPath[];

@@ -1,6 +1,7 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { isFed } from "#src/core/inference/entities/follow-writes.ts";
 import { hasPurpose, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
 import { excluding, idsOf, unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
@@ -9,7 +10,6 @@ import { categoryOf, sourcesOf } from "../node-queries.ts";
 import { namedForRole } from "../roles/match-roles.ts";
 import { fillsAny, isSharedRole } from "../roles/shared-roles.ts";
 import type { Confirmations, UnneededComponent } from "../sketch-reading.ts";
-import { isFed } from "./data-movement.ts";
 
 /** The component types that solve one specific problem, with the requirement that would justify each. */
 const specializedKinds: ReadonlyMap<string, string> = new Map([

@@ -8,12 +8,7 @@ import { isIn, quoteJourney } from "../node-queries.ts";
 import { type Flaw, flawRules } from "./find-flaws.ts";
 
 const journeyOf = (test: Test): string | undefined => ("journey" in test ? test.journey : undefined);
-const selectorsOf = (test: Test): readonly string[] =>
-  "parts" in test
-    ? (test.parts ?? [])
-    : test.type === "data" && test.data.role !== undefined
-      ? [`@${test.data.role}`]
-      : [];
+const selectorsOf = (test: Test): readonly string[] => ("parts" in test ? (test.parts ?? []) : []);
 
 function dependsOnPaths(test: Test): boolean {
   if (test.type === "has") return test.reached !== undefined;
@@ -25,12 +20,9 @@ function dependsOnPaths(test: Test): boolean {
 export function findUnconfirmedRoute(test: Test, { design, sketch }: AnalyzedDesign): CheckResult | null {
   if (sketch?.confirmations === undefined) return null;
   const journey = journeyOf(test);
+  const writers = sketch.placements.find(({ entity }) => test.type === "data" && entity.id === test.entity.id)?.writers;
   const at = sketch.reading.paths
-    .filter(
-      (path) =>
-        !path.isConfirmed &&
-        [journey ?? path.journey, ...(test.type === "data" ? test.data.producedBy : [])].includes(path.journey),
-    )
+    .filter((path) => !path.isConfirmed && [journey ?? path.journey, ...(writers ?? [])].includes(path.journey))
     .map((path) => path.journey);
   if (at.length === 0 || !dependsOnPaths(test)) return null;
   const names = joinWithAnd(at.map((id) => quoteJourney(design, id)));

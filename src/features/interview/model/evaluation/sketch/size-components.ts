@@ -7,12 +7,10 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf } from "../node-queries.ts";
-import type { ComponentSize } from "../sketch-reading.ts";
 import { type AssumedDesign, hasSetting, withAssumed, withValues } from "./assume-settings.ts";
 
 /** An elastic component is given enough capacity for at least 50× its peak load, which exceeds every curveball. */
@@ -115,16 +113,4 @@ function withElasticCapacity(node: DesignNode, utilization: number): DesignNode 
   if (node.kind !== "serverless-function") return withCapacityFactor(node, utilization / elasticUtilization);
   const maximum = catalog.get(node.kind)?.form.find(({ name }) => name === "instances")?.maximum ?? 1;
   return withAssumed(node, { instances: maximum });
-}
-
-/**
- * Lists the instances that each loaded stateless component needs, whatever count the candidate typed. The size of a data
- * store depends on its data and replication more than on its request rate.
- */
-export function listSizes(assumed: AssumedDesign, report: AnalysisReport): readonly ComponentSize[] {
-  return report.nodes.flatMap(({ id, instances, demandPerSecond: ratePerSecond, demandUtilization }) => {
-    const [node, busy] = [assumed.design.nodes.get(id), demandUtilization * (instances ?? 0)];
-    if (node === undefined || !isSizedByEngine(assumed, node) || !(busy > 0 && Number.isFinite(busy))) return [];
-    return { node: id, instances: recommendInstances(busy), ratePerSecond, capacityPerInstance: ratePerSecond / busy };
-  });
 }

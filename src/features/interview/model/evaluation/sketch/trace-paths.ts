@@ -3,10 +3,10 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { followWrites, isJob } from "#src/core/inference/entities/follow-writes.ts";
 import { ascending, findById, idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { Confirmations, JourneyPath } from "../sketch-reading.ts";
-import { isJob, spreadFrom } from "./data-movement.ts";
 
 /** Returns the path of each required journey that the design has, or null if an error prevents tracing them. */
 export function tracePaths(
@@ -35,13 +35,14 @@ export function tracePaths(
     const isConfirmed = confirmations?.journeys.includes(journey) ?? true;
     return [{ journey, nodes, laterNodes: [...later], edges: idsOf(edges), isConfirmed }];
   });
+  const awaited = new Set(routes.flatMap(({ nodes }) => nodes));
   return routes.map((route) => {
     if (design.journeys.get(route.journey)?.operation !== "write") return route;
     const used = [...route.nodes, ...route.laterNodes];
     const written = used.filter((id) => isIn(design, id, "broker", "store"));
     // No request leads to a job that polls for the journey's writes, but it does the journey's work.
-    const pollers = [...spreadFrom(design, written, routes)].filter(
-      (id) => isJob(design, id, routes) && !routes.some(({ laterNodes }) => laterNodes.includes(id)),
+    const pollers = [...followWrites(design, written, awaited)].filter(
+      (id) => isJob(design, id, awaited) && !routes.some(({ laterNodes }) => laterNodes.includes(id)),
     );
     const work = new Set(pollers);
     for (const id of work)

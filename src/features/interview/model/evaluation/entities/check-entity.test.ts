@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { drawSketch, scoreDesign } from "#tests/support/interview/sketches.ts";
-import { loadSpec } from "../questions/question-designs.ts";
+import { loadSpec } from "../../questions/question-designs.ts";
 
 test("names the stage that doesn't write to the store, and not the unrelated stores that it uses", async () => {
   const question = await questionOf("notifications");
