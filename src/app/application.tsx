@@ -14,8 +14,6 @@ import styles from "./application.module.css";
 import { backupFile, startAutoBackup, updateBackupFile } from "./backup-file.ts";
 import { listUnsentTokens } from "./collaboration/tab-room-storage.ts";
 import { FailureScreen } from "./failure-screen.tsx";
-import { PastInterviewsHost } from "./interview/past-interviews-host.tsx";
-import { startExercise } from "./interview/start-exercise.ts";
 import { LoadFailureNotice } from "./load-failure-notice.tsx";
 import { goHome, hashOf, navigate, type Route, useRoute } from "./route.ts";
 import { analyze, flushWhenHidden, health, lock, openAsNew, snoozeBackupReminder, storage } from "./services.ts";
@@ -34,6 +32,7 @@ const { Component: EditorScreen, preload: loadEditor } = preloadableComponent(
 const FidelityPage = lazyScreen(
   async () => (await import("#src/editor/model-accuracy/model-accuracy-page.tsx")).ModelAccuracyPage,
 );
+const PracticeScreen = lazyComponent(async () => (await import("./interview/practice-screen.tsx")).PracticeScreen);
 const StartScreen = lazyComponent(
   async () => (await import("./interview/start-screen.tsx")).StartScreen,
   () => <FailedOverlay onClose={goHome} />,
@@ -107,10 +106,16 @@ function Application() {
           lock={lock}
           health={health}
           onAdd={add}
-          onExercise={startExercise}
-          onInterview={() => navigate({ screen: "home", practiceQuestion: "" })}
+          onDrill={(design) => void openAsNew(design, "practice")}
+          onInterview={() =>
+            navigate(
+              route.page === "practice"
+                ? { screen: "home", practiceQuestion: "" }
+                : { screen: "home", page: "practice" },
+            )
+          }
           loadQuestionSearch={loadQuestionSearch}
-          interviews={<PastInterviewsHost />}
+          practice={<PracticeScreen />}
           notices={<Suspense>{listUnsentTokens().length > 0 && <UnsentNotices />}</Suspense>}
           onOpenFile={chooseFiles}
           onSaveBackup={backups.save}

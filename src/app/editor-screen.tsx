@@ -98,7 +98,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
           name: "Practice an interview",
           group: "design",
           keywords: ["mock", "question", "recordings"],
-          run: () => navigate({ screen: "home", practiceQuestion: "" }),
+          run: () => navigate({ screen: "home", page: "practice" }),
         },
         {
           id: "home",

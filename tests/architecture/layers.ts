@@ -248,7 +248,10 @@ export const featureDependencies: Readonly<Record<string, readonly string[]>> = 
 };
 
 /** The panes that each feature's UI extends and may therefore import. */
-export const extendedPanes: Readonly<Record<string, readonly string[]>> = { collaboration: ["canvas", "export"] };
+export const extendedPanes: Readonly<Record<string, readonly string[]>> = {
+  collaboration: ["canvas", "export"],
+  interview: ["home"],
+};
 
 /** Tests in every layer may use these packages and Node.js modules. */
 export const testPackages: readonly string[] = [

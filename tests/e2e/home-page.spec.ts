@@ -66,17 +66,15 @@ test("the home page opens templates from the command palette, sorts designs, and
   await page.getByRole("link", { name: "Home" }).click();
   await page.getByRole("link", { name: "Practice" }).click();
 
-  const start = async (name: string) => {
-    await page.getByRole("combobox", { name: "System" }).selectOption("Photo sharing sharded by user");
-    await page.getByRole("button", { name }).click();
-  };
-  await start("Set a goal");
-  await expect(page.getByRole("combobox", { name: "Condition" })).toBeVisible();
+  await page.getByRole("tab", { name: "Five-minute practice" }).click();
+  const start = (name: RegExp) => page.getByRole("region", { name: "Sharding" }).getByRole("button", { name }).click();
+  await start(/Goal/);
+  await expect(page.getByRole("region", { name: "Goal" })).toContainText("The design handles 3× peak load");
   await page.goBack();
-  await start("Start on-call exercise");
-  await expect(page.getByRole("heading", { name: /^On call for Photo sharing/ })).toBeAttached();
+  await start(/On call/);
+  await expect(page.getByRole("heading", { name: /^On call for Sharded database/ })).toBeAttached();
   await page.goBack();
-  await start("Start failure drill");
-  await expect(designName(page)).toHaveValue("Photo sharing sharded by user");
+  await start(/Failure drill/);
+  await expect(designName(page)).toHaveValue("Sharded cache cluster");
   await expect(page.getByRole("dialog").getByRole("radio", { name: "Practice" })).toBeChecked();
 });

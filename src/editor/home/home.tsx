@@ -20,14 +20,13 @@ import { listen } from "#src/editor/widgets/listen.ts";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import type { Template } from "#src/io/templates/templates.ts";
+import { type Template, templates } from "#src/io/templates/templates.ts";
 import { DesignList } from "./design-list.tsx";
 import styles from "./designs.module.css";
 import { EmptyTrash } from "./empty-trash.tsx";
 import { HomeCommandPalette, type QuestionSearch } from "./home-command-palette.tsx";
 import { HomeMenu } from "./home-menu.tsx";
 import type { HomePage } from "./home-pages.ts";
-import { type Exercise, PracticePage, pickRandomSystem } from "./practice-page.tsx";
 import { QuickAddField } from "./quick-add-field.tsx";
 import { readSortOrder, sortedDesigns } from "./sort-designs.ts";
 import { SortMenu } from "./sort-menu.tsx";
@@ -45,10 +44,10 @@ interface HomeProps {
   readonly currentWording: Session["currentWording"];
   readonly health: StoreApi<StorageHealth>;
   readonly onAdd: (design: Design) => void;
-  readonly onExercise: (design: Design, exercise: Exercise) => void;
+  readonly onDrill: (design: Design) => void;
   readonly onInterview: () => void;
   readonly loadQuestionSearch: () => Promise<QuestionSearch>;
-  readonly interviews: ReactNode;
+  readonly practice: ReactNode;
   readonly notices: ReactNode;
   readonly onOpenFile: () => void;
   readonly onSaveBackup: () => void;
@@ -70,7 +69,7 @@ const titles = {
 /** The home page, which lists this browser's designs and the options for creating one. */
 export function Home(props: HomeProps) {
   const { page, storage, lock, health, backupFile, analyze } = props;
-  const { onAdd: add, onExercise, onInterview, onOpenFile, onSaveBackup, onSnoozeBackup } = props;
+  const { onAdd: add, onDrill, onInterview, onOpenFile, onSaveBackup, onSnoozeBackup } = props;
   const isLeaving = useRef(false);
   const onAdd = useCallback(
     (design: Design) => {
@@ -87,8 +86,6 @@ export function Home(props: HomeProps) {
       void startFromTemplate(template, onLoad, (message) => showToast({ message, tone: "over" })),
     [onAdd, showToast],
   );
-  const startExercise = (system: Template, exercise: Exercise): void =>
-    openTemplate(system, (design) => onExercise(design, exercise));
   const { connection, backupFile: file } = useStore(health);
   const [isTrashOpen, setTrashOpen] = useState(false);
   const [query, setQuery] = useState("");
@@ -196,8 +193,7 @@ export function Home(props: HomeProps) {
           </section>
         )}
         <Suspense>{view === "templates" && <TemplateGallery onChoose={openTemplate} />}</Suspense>
-        {view === "practice" && <PracticePage onInterview={onInterview} onExercise={startExercise} />}
-        {view === "practice" && props.interviews}
+        <Suspense>{view === "practice" && props.practice}</Suspense>
       </main>
       {isPaletteOpen && (
         <HomeCommandPalette
@@ -222,7 +218,7 @@ export function Home(props: HomeProps) {
               id: "practise",
               label: "Start failure drill",
               keywords: ["failure", "drill", "question"],
-              onRun: () => startExercise(pickRandomSystem(), "drill"),
+              onRun: () => openTemplate(pickRandomSystem(), onDrill),
             },
             { id: "save-backup", label: "Back up all designs", keywords: ["backup", "export"], onRun: onSaveBackup },
           ]}
@@ -232,6 +228,14 @@ export function Home(props: HomeProps) {
       )}
     </AnalyzeContext>
   );
+}
+
+/** Picks from the gallery's first group, which contains complete systems like those in interview questions. */
+function pickRandomSystem(): Template {
+  const systems = templates.filter(({ group }) => group === templates[0]?.group);
+  const system = systems[Math.floor(Math.random() * systems.length)];
+  if (system === undefined) throw new Error("There are no templates");
+  return system;
 }
 
 function useShortcut(shortcut: string, onTrigger: () => void): void {

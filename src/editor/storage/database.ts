@@ -56,10 +56,17 @@ export interface InterviewRecord {
   readonly me: string;
   readonly boardId: string | null;
   readonly elapsedMs: number;
-  /** The version of the rubric that gave `levelReached` and `weakness`. */
+  /** The version of the rubric that gave `result`. */
   readonly rubric?: number;
-  readonly levelReached?: "junior" | "mid" | "senior" | "staff" | null;
-  readonly weakness?: { readonly dimension: string; readonly reason: string } | null;
+  readonly result?: {
+    readonly scores: readonly {
+      readonly id: "scope" | "estimates" | "diagram" | "failures" | "follow-ups";
+      readonly met: number;
+      readonly total: number;
+      readonly isSkipped: boolean;
+    }[];
+    readonly weakness: { readonly dimension: string; readonly concept?: string; readonly reason: string } | null;
+  };
 }
 
 export interface InterviewEventRecord {

@@ -12,9 +12,12 @@ export const pressButton = (within: Page | Locator, name: string | RegExp): Prom
 
 export async function chooseQuestion(page: Page, title = "URL shortener", level = "Mid"): Promise<void> {
   await page.goto("/#/practice");
-  await pressButton(page, "Practice an interview");
   await page.getByLabel("Search questions").fill(title);
-  await page.getByRole("radio", { name: level, exact: true }).press("Space");
+  await page
+    .getByRole("link", { name: /^Options for/ })
+    .first()
+    .press("Enter");
+  await page.getByRole("dialog").getByRole("radio", { name: level, exact: true }).press("Space");
 }
 
 export async function startInterview(page: Page, title?: string, level?: string): Promise<void> {

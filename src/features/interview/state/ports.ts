@@ -1,8 +1,7 @@
 import type { Result } from "#src/core/util/result.ts";
 import type { EncryptedRoom, RoomCredentials } from "#src/editor/session/encrypted-room.ts";
 import type { StorageResult } from "#src/editor/session/ports.ts";
-import type { Weakness } from "#src/features/interview/model/progress/progress.ts";
-import type { Level } from "#src/features/interview/model/questions/question.ts";
+import type { InterviewResult } from "#src/features/interview/model/progress/progress.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEvent } from "#src/features/interview/model/round/events.ts";
 import type { InterviewTaskName, RequestOf, ResponseOf } from "#src/features/interview/model/worker-tasks.ts";
@@ -16,10 +15,8 @@ export interface StoredInterview {
   readonly boardId: string | null;
   /** Elapsed interview time, which can be later than the last event. */
   readonly elapsedMs: number;
-  /** Cached by the review, because computing it takes seconds. Null if no level was reached. */
-  readonly levelReached?: Level | null;
-  /** Cached with the level. A level without it comes from older scoring rules. */
-  readonly weakness?: Weakness | null;
+  /** Cached by the review, because computing it takes seconds. */
+  readonly result?: InterviewResult;
 }
 
 export interface InterviewStorage {
@@ -31,7 +28,7 @@ export interface InterviewStorage {
    * `isAmended` is true.
    */
   save(interview: StoredInterview, added: readonly InterviewEvent[], isAmended?: boolean): Promise<StorageResult<null>>;
-  saveLevel(id: string, level: Level | null, weakness: Weakness | null): Promise<StorageResult<null>>;
+  saveResult(id: string, result: InterviewResult): Promise<StorageResult<null>>;
   remove(id: string): Promise<StorageResult<null>>;
 }
 

@@ -6,8 +6,8 @@ import type { InterviewEventRecord, InterviewRecord, PlimsollDatabase } from "#s
 import { mergeEventLogs, printRecordingHeader } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 
-/** A level from another rubric could contradict the review, so it's ignored until the review saves a new one. */
-const rubricVersion = 2;
+/** A result from another rubric could contradict the review, so it's ignored until the review saves a new one. */
+const rubricVersion = 3;
 
 const eventsOf = (database: PlimsollDatabase, id: string) =>
   database.interviewEvents.where("[interviewId+by+seq]").between([id], [id, []]);
@@ -15,15 +15,15 @@ const eventsOf = (database: PlimsollDatabase, id: string) =>
 export function createInterviewStorage(connection: Connection, kinds: KindDirectory): InterviewStorage {
   /** Returns null for a corrupt record so that the other records still load. */
   function parseInterview(
-    { id: _id, name: _name, text, rubric, levelReached = null, weakness = null, ...metadata }: InterviewRecord,
+    { text, me, boardId, elapsedMs, rubric, result }: InterviewRecord,
     rows: readonly InterviewEventRecord[],
   ): StoredInterview | null {
     try {
       const { format: _, version: __, ...header } = JSON.parse(text);
       const start = readStoredDesign(JSON.stringify(header.start), kinds);
       const events = mergeEventLogs(rows.map((row) => JSON.parse(row.text)));
-      const result = rubric === rubricVersion && { levelReached, weakness };
-      return start.ok ? { recording: { ...header, start: start.value, events }, ...metadata, ...result } : null;
+      const metadata = { me, boardId, elapsedMs, ...(rubric === rubricVersion && result && { result }) };
+      return start.ok ? { recording: { ...header, start: start.value, events }, ...metadata } : null;
     } catch {
       return null;
     }
@@ -70,11 +70,8 @@ export function createInterviewStorage(connection: Connection, kinds: KindDirect
           events.map((event) => ({ interviewId: id, by: event.by, seq: event.seq, text: JSON.stringify(event) })),
         );
       }),
-    saveLevel: (id, levelReached, weakness) =>
-      write(
-        async (database) =>
-          void (await database.interviews.update(id, { rubric: rubricVersion, levelReached, weakness })),
-      ),
+    saveResult: (id, result) =>
+      write(async (database) => void (await database.interviews.update(id, { rubric: rubricVersion, result }))),
     remove: (id) =>
       write(async (database) => {
         await database.interviews.delete(id);

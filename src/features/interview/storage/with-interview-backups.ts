@@ -1,6 +1,8 @@
+import { openLocalBackupFolder } from "#src/editor/storage/local-backup-files.ts";
 import { printRecording } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewStorage } from "#src/features/interview/state/ports.ts";
-import { interviewBackupFolder } from "./running-interview.ts";
+
+const interviewBackupFolder = (create: boolean) => openLocalBackupFolder(create, "interview-copies-1");
 
 /**
  * Backs up each finished interview to the origin private file system, and restores interviews that the database has
@@ -60,7 +62,7 @@ export function withInterviewBackups(storage: InterviewStorage): InterviewStorag
       if (saved.ok && interview.boardId === null) void enqueue(() => write(interview.recording.id));
       return saved;
     },
-    saveLevel: storage.saveLevel,
+    saveResult: storage.saveResult,
     async remove(id) {
       await enqueue(async () => (await interviewBackupFolder(false))?.removeEntry(id));
       return storage.remove(id);

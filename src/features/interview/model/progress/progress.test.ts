@@ -12,7 +12,8 @@ import { dimensions, levels } from "../questions/question.ts";
 import { questionEntries } from "../questions/question-catalog.ts";
 import type { Recording } from "../recording/recording.ts";
 import { summarizeInterview } from "../rubric/summarize-interview.ts";
-import { findChanges, findWeakness, practiceQuestions, suggestQuestion } from "./progress.ts";
+import { conceptsOf, conceptTitles } from "./concepts.ts";
+import { findChanges, practiceQuestions, suggestQuestion, toResult } from "./progress.ts";
 
 const finish = (recording: Recording) => summarizeInterview(recording, analyzeRecording(recording));
 const started = appendScope(await startWithModelAnswer());
@@ -30,10 +31,17 @@ test.each([true, false])("ignores checks that are unchanged or new (met: %s)", (
   expect(findChanges({ ...poorDesign, items: [] }, poorAnswer, isMet)).toEqual([]);
 });
 
-test("the weakness comes from the misses in the next steps", () => {
-  expect(findWeakness(poorAnswer)).toEqual({ dimension: "reasons", reason: "Work on trade-offs next." });
-  expect(findWeakness(poorDesign)?.dimension).toMatch(/scale|structure|data/);
-  expect(findWeakness({ ...poorDesign, nextSteps: [] })).toBeNull();
+test("the weakness names the deep dive or the dimension that the candidate missed", () => {
+  expect(toResult(poorAnswer, started.question).weakness).toEqual({
+    dimension: "reasons",
+    concept: "algorithms",
+    reason: "You missed “Short code design” in URL shortener.",
+  });
+  expect(toResult(poorDesign, started.question).weakness).toEqual({
+    dimension: expect.stringMatching(/scale|structure|data/),
+    reason: expect.stringMatching(/^You missed “.+” and \d+.related checks? in URL shortener\.$/),
+  });
+  expect(toResult({ ...poorDesign, nextSteps: [] }, started.question).weakness).toBeNull();
 });
 
 test.each(dimensions)("every level has two questions for %s", (dimension) => {
@@ -41,9 +49,23 @@ test.each(dimensions)("every level has two questions for %s", (dimension) => {
     expect.arrayContaining([...(practiceQuestions[dimension] ?? [])]),
   );
   for (const level of levels) {
-    const first = suggestQuestion({ dimension, reason: "" }, level, []);
-    const second = suggestQuestion({ dimension, reason: "" }, level, ["custom", first?.id ?? ""]);
+    const first = suggestQuestion({ dimension, reason: "" }, level, [])?.entry;
+    const second = suggestQuestion({ dimension, reason: "" }, level, ["custom", first?.id ?? ""])?.entry;
     expect(second?.levels).toContain(level);
     expect(second).not.toBe(first);
   }
+});
+
+test.each(Object.keys(conceptTitles))("a miss on %s leads to another question on it, at every level", (concept) => {
+  const missed = questionEntries.find((entry) => conceptsOf(entry).includes(concept));
+  for (const level of levels) {
+    const next = suggestQuestion({ dimension: "reasons", concept, reason: "" }, level, [missed?.id ?? ""])?.entry;
+    expect(next).not.toBe(missed);
+    expect(next && conceptsOf(next)).toContain(concept);
+  }
+});
+
+test("without a weakness, suggests the easiest question that the user hasn't tried", () => {
+  expect(suggestQuestion(null, "mid", [])?.entry.id).toBe("url-shortener");
+  expect(suggestQuestion(null, "mid", ["rate-limiter", "url-shortener"])?.entry.id).toBe("notifications");
 });

@@ -3,7 +3,6 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Dimension, Level, Question } from "../questions/question.ts";
 import { type QuestionEntry, questionEntries } from "../questions/question-catalog.ts";
-import { dimensionTitles } from "../round/assessment.ts";
 import { deepDiveStep } from "../round/step-state.ts";
 import type { AreaScore } from "../rubric/areas.ts";
 import { mergeByCause, type ReviewItem } from "../rubric/review-item.ts";
@@ -43,25 +42,28 @@ export function toResult(summary: InterviewSummary, question: Question): Intervi
   return { scores, weakness: findWeakness(summary, question) };
 }
 
-/**
- * Returns the dimension with the most misses, or a missed deep dive if no dimension has several. Every question
- * practices scope, so scope comes last.
- */
+/** A missed deep dive outweighs one missed check, but not two in the same dimension. */
+const deepDiveWeight = 1.5;
+
+/** Returns the deep dive or the dimension that the candidate missed most. Any question practices scope, so it's last. */
 function findWeakness({ nextSteps }: InterviewSummary, question: Question): Weakness | null {
   const missed = mergeByCause(nextSteps.flatMap(({ items }) => items)).filter(({ isMet }) => isMet === false);
   const concepts = Object.entries(deepDiveConcepts[question.id] ?? {});
   const conceptOf = (item: ReviewItem) => concepts.find(([id]) => deepDiveStep(id) === item.id)?.[1];
+  const describe = ([first, ...others]: readonly ReviewItem[]): string => {
+    const more = others.length === 0 ? "" : ` and ${formatQuantity(others.length, "related check")}`;
+    return `You missed “${first?.title.replace(/\.$/, "")}”${more} in ${question.title}.`;
+  };
   const deepDives = missed.flatMap((item) => {
     const concept = conceptOf(item);
-    const reason = `You missed “${item.title}” in ${question.title}.`;
-    return concept === undefined ? [] : { weight: 1.5, weakness: { dimension: item.dimension, concept, reason } };
+    if (concept === undefined) return [];
+    return { weight: deepDiveWeight, weakness: { dimension: item.dimension, concept, reason: describe([item]) } };
   });
   const checks = missed.filter((item) => conceptOf(item) === undefined);
-  const dimensions = [...groupBy(checks, (item) => item.dimension)].map(([dimension, { length }]) => {
-    const subject = dimensionTitles[dimension].toLowerCase();
-    const reason = `You missed ${formatQuantity(length, "check")} on ${subject} in ${question.title}.`;
-    return { weight: dimension === "scope" ? 0 : length, weakness: { dimension, reason } };
-  });
+  const dimensions = [...groupBy(checks, (item) => item.dimension)].map(([dimension, items]) => ({
+    weight: dimension === "scope" ? 0 : items.length,
+    weakness: { dimension, reason: describe(items) },
+  }));
   return maxBy([...deepDives, ...dimensions], ({ weight }) => weight)?.weakness ?? null;
 }
 

@@ -1,24 +1,23 @@
 import { Trash2 } from "lucide-react";
-import { type ReactNode, useId, useState } from "react";
-import { Badge } from "#src/editor/widgets/badge.tsx";
+import { useId, useState } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
+import { formatScores } from "#src/features/interview/model/rubric/areas.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 import { describeInterview } from "../describe-interview.ts";
 import styles from "./past-interviews.module.css";
 
-interface PastInterviewsProps {
+export interface PastInterviewsProps {
   readonly interviews: readonly StoredInterview[];
   readonly hrefOf: (interview: StoredInterview, view: "board" | "review") => string;
   readonly onRemove: InterviewStorage["remove"];
-  readonly children: ReactNode;
 }
 
-const initialCount = 6;
+const initialCount = 3;
 
-export function PastInterviews({ interviews, hrefOf, onRemove, children }: PastInterviewsProps) {
+export function PastInterviews({ interviews, hrefOf, onRemove }: PastInterviewsProps) {
   const title = useId();
   const showToast = useToast();
   const [showsAll, setShowsAll] = useState(false);
@@ -39,7 +38,6 @@ export function PastInterviews({ interviews, hrefOf, onRemove, children }: PastI
           </Button>
         )}
       </header>
-      {children}
       <ul>
         {interviews.slice(0, showsAll ? interviews.length : initialCount).map((interview) => {
           const { id, question } = interview.recording;
@@ -48,12 +46,8 @@ export function PastInterviews({ interviews, hrefOf, onRemove, children }: PastI
             <li key={id}>
               <a href={hrefOf(interview, "review")}>
                 <strong>{question.title}</strong> <span>{about}</span>
+                {interview.boardId === null && interview.result && <span>{formatScores(interview.result.scores)}</span>}
               </a>
-              {interview.boardId === null && interview.weakness !== undefined && (
-                <Badge tone={interview.levelReached === null ? "neutral" : "load"}>
-                  {interview.levelReached === null ? "No level yet" : `Reached ${interview.levelReached}`}
-                </Badge>
-              )}
               {interview.boardId !== null && <a href={hrefOf(interview, "board")}>Resume</a>}
               <IconButton
                 size="small"

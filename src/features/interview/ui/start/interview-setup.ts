@@ -10,7 +10,7 @@ export interface InterviewSetup {
   readonly showsMetrics: boolean;
 }
 
-type SetupPreferences = Pick<InterviewSetup, "level" | "minutes">;
+export type SetupPreferences = Pick<InterviewSetup, "level" | "minutes">;
 
 const key = "plimsoll.interview";
 

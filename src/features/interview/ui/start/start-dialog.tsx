@@ -1,3 +1,4 @@
+import { FolderOpen } from "lucide-react";
 import { type ComponentType, Suspense, useCallback, useMemo, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -5,7 +6,9 @@ import { capitalize } from "#src/core/util/format.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
@@ -23,14 +26,13 @@ import { StartRemoteSection } from "../room/room-section.tsx";
 import { useLoaded } from "../use-loaded.ts";
 import { type InterviewSetup, loadPreferences, nearestLevel, persistPreferences } from "./interview-setup.ts";
 import { InviteButton } from "./invite-button.tsx";
-import { importedQuestionId, QuestionList } from "./question-list.tsx";
 import styles from "./start.module.css";
 import { type TrafficEditorProps, useOwnTraffic } from "./use-own-traffic.ts";
 
 interface StartDialogProps {
   /** The ID of the initially selected question. */
   readonly initialQuestionId: string;
-  /** An imported question, listed above the built-in ones. */
+  /** A question from a file, which replaces the built-in one. */
   readonly imported: Question | null;
   /** The seniority level and interview length from an invitation link. */
   readonly linkSettings: Partial<Pick<InterviewSetup, "level" | "minutes">>;
@@ -49,8 +51,14 @@ const levelExpectations: Readonly<Record<Level, string>> = {
   junior: "Make every journey work.",
   mid: "Build a working design that handles the load.",
   senior: "Meet every requirement, survive failures, and weigh trade-offs.",
-  staff: "Meet senior level without hints, and repair every failure.",
+  staff: "Also repair every failure, and use no hints.",
 };
+
+const questionOptions = optionsById(
+  questionEntries.toSorted((first, second) => first.title.localeCompare(second.title, "en")),
+  ({ title }) => title,
+  "Your own, or a random one",
+);
 
 function pickRandomQuestion(level: Level, attemptedIds: ReadonlySet<string>): string {
   const eligible = questionEntries.filter((entry) => entry.levels.includes(level));
@@ -75,13 +83,9 @@ export function StartDialog({
   onOpenFile,
   onClose,
 }: StartDialogProps) {
-  const [selectedId, setSelectedId] = useState(
-    imported !== null
-      ? importedQuestionId
-      : questionEntries.some(({ id }) => id === initialQuestionId)
-        ? initialQuestionId
-        : "",
-  );
+  const isBuiltIn = questionEntries.some(({ id }) => id === initialQuestionId);
+  const hasChoice = imported === null && !isBuiltIn;
+  const [selectedId, setSelectedId] = useState(hasChoice ? "" : initialQuestionId);
   const [preferences, setPreferences] = useState(() => ({ ...loadPreferences(), ...linkSettings }));
   const [showsMetrics, setShowsMetrics] = useState(false);
   const [isStarting, setStarting] = useState(false);
@@ -96,7 +100,7 @@ export function StartDialog({
     const asks = prompt.trim();
     return asks === "" ? null : { ...promptQuestion(title.trim() || titleOf(asks), asks), ...openSketch };
   }, [title, prompt]);
-  const selected = selectedId === importedQuestionId ? imported : selectedId === "" ? typed : loaded;
+  const selected = imported ?? (selectedId === "" ? typed : loaded);
   const { question, ...traffic } = useOwnTraffic(selected, selectedId);
   const entry = question ?? findById(questionEntries, selectedId);
   const supportedLevels = entry?.levels ?? levels;
@@ -116,94 +120,101 @@ export function StartDialog({
     setStarting(false);
   }
 
-  return (
-    <Dialog open title="Practice an interview" width="large" onClose={onClose}>
-      <div className={styles["start"]}>
-        <QuestionList
-          selectedId={selectedId}
-          attemptedIds={attemptedIds}
-          imported={imported}
-          onSelect={setSelectedId}
-          onOpenFile={onOpenFile}
-        />
-        <div className={styles["setup"]}>
-          <h3>{entry?.title ?? "Random question"}</h3>
-          {selectedId === "" ? (
-            <>
-              <TextField
-                label="Your own prompt"
-                placeholder="Leave this empty to get a random question when the timer starts."
-                multiline
-                maxLength={limits.textFieldLength}
-                value={prompt}
-                onCommit={setPrompt}
-              />
-              {typed && (
-                <TextField label="Title (optional)" maxLength={limits.labelLength} value={title} onCommit={setTitle} />
-              )}
-            </>
-          ) : (
-            <p className={styles["asks"]}>{question?.asks}</p>
-          )}
-          <Suspense>{traffic.editor && <TrafficEditor {...traffic.editor} />}</Suspense>
-          {traffic.problem !== null && <Banner tone="over">{traffic.problem}</Banner>}
-          <div className={styles["choice"]}>
-            <b>Level</b>
-            <SegmentedControl
-              label="Level"
-              value={level}
-              options={supportedLevels.map((value) => ({ value, label: capitalize(value) }))}
-              onChange={(value) => setPreferences({ ...preferences, level: value })}
-            />
-            <p>{levelExpectations[level]}</p>
-          </div>
-          <div className={styles["choice"]}>
-            <b>Duration</b>
-            <SegmentedControl
-              label="Duration"
-              value={minutes}
-              options={interviewLengths.map((length) => ({ value: length, label: `${length} min` }))}
-              onChange={(value) => setPreferences({ ...preferences, minutes: value })}
-            />
-            <ol aria-label="Minutes per phase">
-              {mainPhases.map((phase) => (
-                <li key={phase} style={{ flexGrow: plannedMinutes(phase, minutes) }}>
-                  {phaseTitles[phase]}
-                  <br />
-                  {plannedMinutes(phase, minutes)} min
-                </li>
-              ))}
-            </ol>
-          </div>
-          <SwitchField
-            label="Show metrics while designing"
-            hint="Hidden metrics are more realistic. Showing them counts as a hint, which matters only at staff level."
-            checked={showsMetrics}
-            onChange={setShowsMetrics}
+  const footer = (
+    <div className={styles["begin"]}>
+      <span>The time limit isn't enforced.</span>
+      <InviteButton
+        label="Interview someone"
+        disabled={traffic.problem !== null}
+        settings={question && { question, level, minutes }}
+        room={
+          <StartRemoteSection
+            checkRelay={hasRelay}
+            onStart={(name) => void withSetup((setup) => onStartAsInterviewer(setup, name))}
           />
-          {problem !== null && <Banner tone="over">{problem}</Banner>}
-          <div className={styles["begin"]}>
-            <Button variant="primary" disabled={traffic.problem !== null} onClick={() => void withSetup(onStart)}>
-              Start
+        }
+      >
+        <Button variant="primary" data-autofocus onClick={() => void withSetup(onStartAsInterviewer)}>
+          Start as interviewer
+        </Button>
+      </InviteButton>
+      <Button variant="primary" disabled={traffic.problem !== null} onClick={() => void withSetup(onStart)}>
+        Start
+      </Button>
+    </div>
+  );
+
+  return (
+    <Dialog
+      open
+      title={hasChoice ? "Set up an interview" : (entry?.title ?? "")}
+      className={styles["dialog"]}
+      footer={footer}
+      onClose={onClose}
+    >
+      <div className={styles["setup"]}>
+        {hasChoice && (
+          <div className={styles["question"]}>
+            <SelectField label="Question" value={selectedId} options={questionOptions} onChange={setSelectedId} />
+            <Button variant="quiet" icon={<FolderOpen />} onClick={onOpenFile}>
+              Open question or recording…
             </Button>
-            <span>The time limit isn't enforced.</span>
-            <InviteButton
-              label="Interview someone"
-              disabled={traffic.problem !== null}
-              settings={question && { question, level, minutes }}
-              room={
-                <StartRemoteSection
-                  checkRelay={hasRelay}
-                  onStart={(name) => void withSetup((setup) => onStartAsInterviewer(setup, name))}
-                />
-              }
-            >
-              <Button variant="primary" data-autofocus onClick={() => void withSetup(onStartAsInterviewer)}>
-                Start as interviewer
-              </Button>
-            </InviteButton>
           </div>
+        )}
+        {selectedId === "" ? (
+          <>
+            <TextField
+              label="Your own prompt"
+              placeholder="Leave this empty to get a random question when the timer starts."
+              multiline
+              maxLength={limits.textFieldLength}
+              value={prompt}
+              onCommit={setPrompt}
+            />
+            {typed && (
+              <TextField label="Title (optional)" maxLength={limits.labelLength} value={title} onCommit={setTitle} />
+            )}
+          </>
+        ) : (
+          <p className={styles["asks"]}>{question?.asks}</p>
+        )}
+        <Suspense>{traffic.editor && <TrafficEditor {...traffic.editor} />}</Suspense>
+        {traffic.problem !== null && <Banner tone="over">{traffic.problem}</Banner>}
+        <div className={styles["choice"]}>
+          <b>Level</b>
+          <SegmentedControl
+            label="Level"
+            value={level}
+            options={supportedLevels.map((value) => ({ value, label: capitalize(value) }))}
+            onChange={(value) => setPreferences({ ...preferences, level: value })}
+          />
+          <p>{levelExpectations[level]}</p>
         </div>
+        <div className={styles["choice"]}>
+          <b>Duration</b>
+          <SegmentedControl
+            label="Duration"
+            value={minutes}
+            options={interviewLengths.map((length) => ({ value: length, label: `${length} min` }))}
+            onChange={(value) => setPreferences({ ...preferences, minutes: value })}
+          />
+          <ol aria-label="Minutes per phase">
+            {mainPhases.map((phase) => (
+              <li key={phase} style={{ flexGrow: plannedMinutes(phase, minutes) }}>
+                {phaseTitles[phase]}
+                <br />
+                {plannedMinutes(phase, minutes)} min
+              </li>
+            ))}
+          </ol>
+        </div>
+        <SwitchField
+          label="Show metrics while designing"
+          hint="Hidden metrics are more realistic. Showing them counts as a hint."
+          checked={showsMetrics}
+          onChange={setShowsMetrics}
+        />
+        {problem !== null && <Banner tone="over">{problem}</Banner>}
       </div>
     </Dialog>
   );

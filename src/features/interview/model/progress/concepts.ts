@@ -1,0 +1,46 @@
+import { ascending, unique } from "#src/core/util/collections.ts";
+import type { QuestionEntry } from "../questions/question-catalog.ts";
+import deepDiveTable from "./deep-dive-concepts.json" with { type: "json" };
+import { exercises } from "./exercises.ts";
+
+/** The concepts that questions and exercises practice, the most basic first. The UI calls them topics. */
+export const conceptTitles: Readonly<Record<string, string>> = {
+  caching: "Caching",
+  scaling: "Scaling",
+  replication: "Replication",
+  queues: "Queues and streams",
+  sharding: "Sharding",
+  "fault-tolerance": "Fault tolerance",
+  consistency: "Consistency",
+  storage: "Storage",
+  search: "Search",
+  "real-time": "Real time",
+  algorithms: "Algorithms",
+  coordination: "Coordination",
+  "api-design": "API design",
+  security: "Security",
+};
+
+/** The concept of each deep dive, by question ID and deep dive ID. It's separate so that no answer has to load. */
+export const deepDiveConcepts: Readonly<Record<string, Readonly<Record<string, string>>>> = deepDiveTable;
+
+/** A repair question has no deep dives, so it has the concept of its exercise. */
+export function conceptsOf({ id }: QuestionEntry): readonly string[] {
+  const repairs = exercises.filter(({ type, template }) => type === "repair" && template === id);
+  return unique([...Object.values(deepDiveConcepts[id] ?? {}), ...repairs.map(({ concept }) => concept)]);
+}
+
+export function formatConcepts(entry: QuestionEntry): string {
+  const titles = conceptsOf(entry).map((concept) => conceptTitles[concept]);
+  return titles.join(", ");
+}
+
+const difficulties = ["Easy", "Medium", "Hard"] as const;
+
+/** The difficulty follows the lowest level at which the question is asked. */
+export function difficultyOf({ levels }: QuestionEntry): (typeof difficulties)[number] {
+  if (levels.includes("junior")) return "Easy";
+  return levels.includes("mid") ? "Medium" : "Hard";
+}
+
+export const easiestFirst = ascending((entry: QuestionEntry) => difficulties.indexOf(difficultyOf(entry)));

@@ -1,0 +1,112 @@
+// @vitest-environment dom
+import "@testing-library/jest-dom/vitest";
+import { cleanup, render, screen, waitFor, within } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ToastProvider } from "#src/editor/widgets/toast.tsx";
+import type { StoredInterview } from "#src/features/interview/state/ports.ts";
+import { click, expectText, find } from "#tests/support/dom/user.ts";
+import { startRecording } from "#tests/support/interview/recording.ts";
+import { PracticeOverview } from "./practice-overview.tsx";
+
+async function renderPage(attempts: readonly StoredInterview[] = []) {
+  const onStart = vi.fn(async () => {});
+  const onExercise = vi.fn(async () => {});
+  render(
+    <ToastProvider>
+      <PracticeOverview
+        interviews={attempts}
+        attempts={attempts}
+        hrefOf={({ recording }) => `#review/${recording.question.id}`}
+        setupHrefOf={(id) => `#setup/${id}`}
+        onStart={onStart}
+        onExercise={onExercise}
+        onRemove={() => expect.unreachable()}
+      />
+    </ToastProvider>,
+  );
+  onTestFinished(() => {
+    cleanup();
+    localStorage.clear();
+  });
+  await userEvent.click(screen.getByText("Interview questions"));
+  const expectStart = (id: string, level: string, minutes: number) =>
+    waitFor(() =>
+      expect(onStart).toHaveBeenLastCalledWith({
+        question: expect.objectContaining({ id }),
+        level,
+        minutes,
+        showsMetrics: false,
+      }),
+    );
+  return { onExercise, expectStart };
+}
+
+const rows = (): HTMLElement[] => [...screen.getByLabelText("Questions").querySelectorAll("li")];
+
+async function search(text: string): Promise<void> {
+  await userEvent.clear(screen.getByLabelText("Search questions"));
+  await userEvent.paste(text);
+}
+
+test("a newcomer starts the suggested question in one click", async () => {
+  const { expectStart } = await renderPage();
+  const suggestion = screen.getByLabelText("Suggested question");
+  expect(suggestion).toHaveTextContent(/A good first question.*URL shortener.*Easy/);
+  expect([rows()[0]?.textContent, rows().at(-1)?.textContent]).toEqual([
+    expect.stringContaining("Easy"),
+    expect.stringContaining("Hard"),
+  ]);
+  await click("button", "Start interview", suggestion);
+  await expectStart("url-shortener", "mid", 45);
+});
+
+test("the search and the topic filter combine, and an empty list offers a way back", async () => {
+  await renderPage();
+  const total = rows().length;
+  await search("twitter");
+  expect(rows()[0]).toHaveTextContent(/^News feed Similar to Twitter/);
+  await search("uber");
+  expect(rows()).toHaveLength(2);
+  await click("button", "Algorithms 1");
+  expect(rows().map((row) => row.querySelector("strong")?.textContent)).toEqual(["Food delivery app"]);
+  await click("button", "Security 0");
+  await click("button", "Show all questions");
+  expect(rows()).toHaveLength(total);
+});
+
+test("a question starts with the chosen duration, at its level that's nearest to the chosen one", async () => {
+  const { expectStart } = await renderPage();
+  await search("netflix");
+  await click("radio", "Junior");
+  await click("radio", "60 min");
+  await click("button", "Start Video streaming service");
+  await expectStart("video-streaming", "senior", 60);
+  expect(await find("link", /^Options for/)).toHaveAttribute("href", "#setup/video-streaming");
+});
+
+test("the last result shows in its question's row, and its miss decides the suggestion", async () => {
+  const attempt = { recording: await startRecording("chat"), me: "candidate", boardId: null, elapsedMs: 0 };
+  const weakness = { dimension: "reasons", concept: "replication", reason: "You missed “Failover” in Chat app." };
+  const scored = (met: number): StoredInterview => ({
+    ...attempt,
+    recording: { ...attempt.recording, id: `attempt-${met}` },
+    result: { scores: [{ id: "diagram", met, total: 18, isSkipped: false }], weakness },
+  });
+  await renderPage([scored(17), scored(9)]);
+  await expectText(screen.getByLabelText("Suggested question"), /You missed “Failover” in Chat app.*Replication/);
+  await search("whatsapp");
+  expect(await find("link", "Last result: Diagram 17 of 18")).toHaveAttribute("href", "#review/chat");
+});
+
+test("an exercise starts in one click, and a repair question takes the shortest duration", async () => {
+  const { onExercise, expectStart } = await renderPage();
+  await userEvent.click(screen.getByText("Five-minute practice"));
+  const replication = within(await find("region", "Replication"));
+  await userEvent.click(replication.getByRole("button", { name: /Goal: handle 3× peak load/ }));
+  await waitFor(() =>
+    expect(onExercise).toHaveBeenCalledWith(expect.objectContaining({ name: "Primary with read replicas" }), "goal"),
+  );
+  await userEvent.click(replication.getByRole("button", { name: /^Lost writes after failover/ }));
+  await expectStart("failover-lost-writes", "mid", 30);
+});
