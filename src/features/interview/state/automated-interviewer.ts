@@ -13,7 +13,7 @@ import {
 } from "#src/features/interview/model/conversation/script.ts";
 import { nextCurveballs, throwCurveballEvents } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
-import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { confirmationsOf, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
 import { rankGaps } from "#src/features/interview/model/evaluation/rank-gaps.ts";
@@ -146,15 +146,29 @@ export function startAutomatedInterviewer(
     return getMaterial();
   }
 
+  /** Preparing the failures takes seconds, so a question about confirmed routes doesn't wait for it. */
+  function findQuickPrompt(kinds: readonly PromptKind[]): readonly InterviewEventData[] {
+    const { recording, round } = state();
+    const { isFresh, evaluation } = evaluator.store.getState();
+    const paths = listPaths(recording, session.getDesign(), round);
+    if (!isFresh || paths.length === 0 || paths.some(({ status }) => status !== "confirmed")) return [];
+    const beforeFailure = kinds.includes("failure") ? kinds.slice(0, kinds.indexOf("failure")) : kinds;
+    return firstPromptEvents(beforeFailure, { curveballs: [], evaluation }, state());
+  }
+
+  function give(events: readonly InterviewEventData[], blocker?: string): void {
+    if (canAsk() && blocker === undefined) for (const event of events) log.add(event);
+    store.setState({ isThinking: false, blocker });
+  }
+
   async function giveFirst(kinds: readonly PromptKind[]): Promise<void> {
     if (kinds.length === 0) return store.setState({ blocker: undefined });
     if (!canAsk() || store.getState().isThinking) return;
+    const quick = findQuickPrompt(kinds);
+    if (quick.length > 0) return give(quick);
     store.setState({ isThinking: true });
     const material = await getMaterial();
-    const { blocker } = material;
-    if (canAsk() && blocker === undefined)
-      for (const event of firstPromptEvents(kinds, material, state())) log.add(event);
-    store.setState({ isThinking: false, blocker });
+    give(firstPromptEvents(kinds, material, state()), material.blocker);
   }
 
   function proceed(): void {

@@ -52,7 +52,8 @@ export async function nextHint(
   const evaluation = await engine.call("look", { ...request, confirmations });
   if (!evaluation.ok) return `Couldn't evaluate the design: ${evaluation.problem}.`;
   const gap = asked && findAskedGap(evaluation.value, asked);
-  if (gap) return nextOf(gapHints(recording, gap), round, asked.text);
+  // An undecided requirement has no hints of its own.
+  if (gap && gap.condition?.result.holds !== null) return nextOf(gapHints(recording, gap), round, asked.text);
   const hints = findDesignHints({ recording, evaluation: evaluation.value, paths }, round);
   return hints === null ? "I have nothing to add about the diagram." : nextOf(hints, round);
 }

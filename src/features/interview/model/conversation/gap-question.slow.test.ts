@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { idsOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
@@ -68,6 +69,28 @@ test("a risk follows the requirements, and a change to the diagram closes it", (
   expect(rankGaps(evaluation, "mid").filter(({ title }) => /timeout|quota/.test(title))).toEqual([]);
   const queued = `${front}Payment service ~> Payment queue -> Payment worker -> Stripe, Seats DynamoDB`;
   expect(check(queued).isClosed).toBe(true);
+});
+
+test("a journey without a route is the worst gap", async () => {
+  const rides = await startCurrentRecording("ride-hailing");
+  const sketch = "Riders -> load balancer -> API -> DynamoDB";
+  const { asked, check } = raiseGap(rides, sketch);
+  expect(asked.text).toMatch(/^"Update driver location" isn't connected/);
+  expect(check(sketch).text).toBe("Answer by changing the diagram.");
+  expect(check(`${sketch}\nDrivers -> load balancer`).isClosed).toBe(true);
+});
+
+test("a dual write is closed by an outbox, or by feeding one store from the other", () => {
+  const front = "Fans -> load balancer -> Booking service -> Seats Cassandra\nKafka -> Mail worker -> SES\n";
+  const hasDualWrite = (sketch: string) =>
+    idsOf(evaluate(shop, front + sketch).risks).includes("risk structure.dual-write");
+  expect(hasDualWrite("Booking service ~> Kafka")).toBe(true);
+  const fixes = [
+    "Booking service ~> Kafka: outbox",
+    "Booking service -> Outbox table ~> Kafka",
+    "Seats Cassandra ~> Kafka",
+  ];
+  expect(fixes.filter(hasDualWrite)).toEqual([]);
 });
 
 test("a question that matches no fact isn't left to the candidate", () => {

@@ -14,7 +14,7 @@ const questionIdOf = ({ id }: Gap): string => `gap ${id}`;
 /** States the symptom, without the fix. */
 function describeGap(gap: Gap, recording: Recording): string {
   const { title, condition } = gap;
-  if (condition === undefined) return `${title}.`;
+  if (condition?.result.holds !== false) return `${title}.`;
   if (condition.result.isOfOverload && condition.test.type === "finding") return `At peak load, ${title}.`;
   const tests = flattenTest(condition.test);
   if (/ has no /.test(title) || tests.some(({ type }) => type === "setting")) return describeMissing(gap, recording);
@@ -31,13 +31,15 @@ function describeMissing(gap: Gap, recording: Recording): string {
   if (kind === "repair") return "That doesn't fix the incident yet.";
   const role = findById(roles, /^missing @([^,]+)/.exec(gap.cause)?.[1]);
   if (role?.name.endsWith(" store")) return `I don't see a suitable ${role.name} in your diagram.`;
-  return gapHints(recording, gap).texts[1];
+  return `Something is missing from your diagram. ${gapHints(recording, gap).texts[1]}`;
 }
+
+const toQuestion = (problem: string): string => (problem.endsWith("?") ? problem : `${problem} What would you change?`);
 
 /** Returns a question for each gap that wasn't raised yet, worst first. */
 export function openGaps(findings: DiagramFindings, recording: Recording, round: Round): readonly FollowUpQuestion[] {
   return unaskedGaps(findings, recording, round).map((gap) => ({
-    ...proseQuestion(questionIdOf(gap), `${describeGap(gap, recording)} What would you change?`),
+    ...proseQuestion(questionIdOf(gap), toQuestion(describeGap(gap, recording))),
     about: gap.at,
     idea: `${gap.title}. ${gap.advice}`,
   }));
@@ -72,11 +74,13 @@ export function checkGap(
 ): GapVerdict {
   const stillOpen = (text: string): GapVerdict => ({ isClosed: false, text });
   const gap = findAskedGap(findings, asked);
-  if (gap?.condition?.result.holds === null) return stillOpen(`I can't tell yet. ${gap.title}.`);
   if (gap !== undefined) {
     const problem = describeGap(gap, recording);
-    if (!asked.text.startsWith(problem)) return stillOpen(`Not yet. ${problem}`);
-    return stillOpen(isEditedSinceQuestion(recording) ? "That doesn't fix it yet." : "Answer by changing the diagram.");
+    if (asked.text.startsWith(problem))
+      return stillOpen(
+        isEditedSinceQuestion(recording) ? "That doesn't fix it yet." : "Answer by changing the diagram.",
+      );
+    return stillOpen(gap.condition?.result.holds === null ? `I can't tell yet. ${problem}` : `Not yet. ${problem}`);
   }
   const original = findings.conditions.map(conditionGap).find((one) => questionIdOf(one) === asked.id);
   const worse = unaskedGaps(findings, recording, round).find((other) => gapTier(other) < gapTier(original ?? {}));

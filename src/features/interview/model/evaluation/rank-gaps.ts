@@ -1,10 +1,13 @@
+import type { Design } from "#src/core/design/document.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { significantRisks } from "#src/core/risks/open-risks.ts";
-import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { ascending, findById, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels, type Question } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { EvaluatedCondition } from "./conditions.ts";
 import { flawRules } from "./sketch/find-flaws.ts";
+import type { SketchReading } from "./sketch-reading.ts";
 
 /** An unmet requirement or a risk of a diagram. */
 export interface Gap {
@@ -23,11 +26,13 @@ export interface Gap {
   readonly impact?: string;
 }
 
-export interface DiagramFindings {
+export interface DiagramFindings extends Pick<SketchReading, "paths"> {
   readonly conditions: readonly EvaluatedCondition[];
   /** Worst first. */
   readonly risks: readonly Gap[];
 }
+
+const dualWrite = "structure.dual-write";
 
 /**
  * These risks follow from the boxes, arrows, and labels alone. The conditions already cover overloads and single points
@@ -36,7 +41,7 @@ export interface DiagramFindings {
 const fairRules: ReadonlySet<string> = new Set([
   "structure.blocking-notification",
   "structure.dependency-cycle",
-  "structure.dual-write",
+  dualWrite,
   "structure.duplicate-charge",
   "structure.failover-data-loss",
   "structure.no-degradation",
@@ -44,12 +49,17 @@ const fairRules: ReadonlySet<string> = new Set([
   "structure.repeated-side-effect",
 ]);
 
+function isFair({ rule, assumption, nodes, edges }: Risk, design: Design): boolean {
+  if (!fairRules.has(rule) || assumption !== undefined) return false;
+  // On a whiteboard, an outbox is a box or a label, although it's a table in the same database.
+  const elements = [...lookUpAll(design.nodes, nodes), ...lookUpAll(design.edges, edges)];
+  return rule !== dualWrite || !elements.some((element) => hasTrait(element, "outbox"));
+}
+
 /** A repair question supplies the design, so its other risks aren't the candidate's. */
 export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Question): readonly Gap[] {
   if (analyzed === null || kind === "repair") return [];
-  const risks = significantRisks(analyzed.report.risks).filter(
-    ({ rule, assumption }) => fairRules.has(rule) && assumption === undefined,
-  );
+  const risks = significantRisks(analyzed.report.risks).filter((risk) => isFair(risk, analyzed.design));
   return firstOfEach(risks, ({ rule }) => rule).map((risk) => ({
     id: `risk ${risk.rule}`,
     title: risk.title,
@@ -62,22 +72,36 @@ export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Questio
 
 /** Names the cause as a condition does, so that one problem isn't raised twice. */
 function causeOf({ rule, category, nodes, cause = nodes[0] }: Risk): string {
-  if (rule === "structure.dual-write") return flawRules.severalDatabases;
+  if (rule === dualWrite) return flawRules.severalDatabases;
   return category === "failure" || category === "recovery" ? `outage ${cause}` : rule;
 }
+
+const journeyPrefix = "common answered-";
 
 /** Lower is worse: a journey that doesn't work, a major flaw, each level's requirements, and then risks. */
 export function gapTier({ condition }: Pick<Gap, "condition">): number {
   if (condition === undefined) return levels.length;
-  if (condition.id.startsWith("common answered-")) return -2;
+  if (condition.id.startsWith(journeyPrefix)) return -2;
   return condition.result.capsLevel ? -1 : levels.indexOf(condition.from);
 }
 
 /** Returns a diagram's gaps at this level, worst first, with one for each root cause. */
-export function rankGaps({ conditions, risks }: DiagramFindings, level: Level): readonly Gap[] {
+export function rankGaps(findings: DiagramFindings, level: Level): readonly Gap[] {
+  const { conditions, risks } = findings;
   const unmet = conditions.filter(({ from, result }) => result.holds === false && appliesAtLevel(from, level));
-  const gaps = [...unmet.map(conditionGap), ...risks].sort(ascending(gapTier));
+  const gaps = [...findUnconnected(findings), ...unmet.map(conditionGap), ...risks].sort(ascending(gapTier));
   return firstOfEach(gaps, ({ cause }) => cause);
+}
+
+/** While a journey ends at its client, most conditions are undecided, including its own. */
+function findUnconnected({ conditions, paths }: DiagramFindings): readonly Gap[] {
+  const path = paths.find(({ nodes, laterNodes }) => nodes.length + laterNodes.length <= 1);
+  const condition = path && findById(conditions, journeyPrefix + path.journey);
+  if (!path || condition?.result.holds !== null) return [];
+  const advice = "Draw a route from its client to the component that serves it.";
+  return [
+    { ...conditionGap(condition), advice, at: [...path.nodes, path.journey], cause: `unconnected ${path.journey}` },
+  ];
 }
 
 export function conditionGap(condition: EvaluatedCondition): Gap {
