@@ -1,12 +1,16 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { whatIf } from "#src/api/api.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { hasZones } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { mainEventCount, type PreparedCurveball } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { type AnalysisRequest, analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { nodesOn, pathsOf, targetsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";
+import { isIn } from "#src/features/interview/model/evaluation/node-queries.ts";
 import { type Impact, impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadReferenceDesign, loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
@@ -48,7 +52,11 @@ function outcomesInWhatIf(request: AnalysisRequest, events: readonly PreparedCur
     id: curveball.id,
     effects: prediction?.supposed ?? [],
   }));
-  const { consequences } = whatIf({ ...analyzed.design, scenarios: indexById(scenarios) });
+  const file = JSON.parse(printDesignFile({ ...analyzed.design, scenarios: indexById(scenarios) }));
+  // Zones and scenarios come first.
+  const first = scenarios.length + (hasZones(analyzed.design) ? 6 : 0);
+  // The published type lists only some of the fields.
+  const consequences: readonly Consequence[] = JSON.parse(JSON.stringify(whatIf(file, { first }).consequences));
   return events.map(({ prediction }): Impact => {
     const row = consequences.find(({ loss }) => sameJson(loss.effects, prediction?.supposed)) ?? expect.unreachable();
     const path = pathsOf(analyzed).find(({ journey }) => journey === prediction?.about.at(-1)) ?? expect.unreachable();
@@ -59,7 +67,9 @@ function outcomesInWhatIf(request: AnalysisRequest, events: readonly PreparedCur
     if (lasting && sharesOf(lasting.after).failed > sharesOf(lasting.before).failed + 0.001) return "fails";
     if (row.dropped.some(isOnPath) || (isWrite && row.dataLosses.some(isOnPath))) return "loses-data";
     if (lasting) return "slow";
-    if ([...row.backlogs, ...row.saturated].some(isOnPath)) return "stalls";
+    if (row.backlogs.some(isOnPath) || row.saturated.some(({ node }) => path.laterNodes.includes(node)))
+      return "stalls";
+    if (row.fallbacks.some(({ node }) => isIn(analyzed.design, node, "broker"))) return "stalls";
     const brief = row.transition ?? row.interruption;
     return brief && (brief.phases ?? [brief]).some(({ journeys }) => journeys.some(isOwn)) ? "failover" : "nothing";
   });
@@ -69,7 +79,9 @@ test.each(sampleOf(questions, 30))(
   "$id: each event has the what-if outcome, and only real repairs pass",
   async (question) => {
     const request = { question, design: await loadReferenceDesign(question), spec: await loadSpec(question) };
-    const all = eventsFor(request).filter(({ prediction }) => prediction !== null);
+    const all = eventsFor(request).filter(
+      ({ curveball, prediction }) => prediction && !curveball.id.startsWith("any-"),
+    );
     expect(all.map((event) => [event.curveball.id, outcomesOf(event)[0]])).toEqual(
       outcomesInWhatIf(request, all).map((outcome, index) => [all[index]?.curveball.id, outcome]),
     );

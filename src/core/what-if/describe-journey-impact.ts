@@ -79,6 +79,9 @@ export function describeTransition(design: Design, consequence: Consequence): re
 }
 
 /** Adds up a rate over the phases of an interruption. */
-export function countErrors(interruption: Interruption, rateOf = addedFailuresPerSecond): number {
+export function countErrors(
+  interruption: Interruption,
+  rateOf: (journey: JourneyConsequence) => number = addedFailuresPerSecond,
+): number {
   return sumBy(interruption.phases ?? [interruption], (phase) => sumBy(phase.journeys, rateOf) * phase.lastsMs) / 1000;
 }

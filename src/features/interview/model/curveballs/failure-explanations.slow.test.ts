@@ -40,7 +40,7 @@ test("an async replica fails requests until its failover, and loses writes that 
   const { event, result, after } = await prepare("ticket-booking", tickets, "holds-down");
   expect([outcomesOf(event), result.holds]).toEqual([["loses-data", "failover"], false]);
   expect(result.found).toMatch(
-    /^60,000 Hold seats requests fail during the 1 min failover.*\(2 in total\).*can't be lost/,
+    /^60,000 Hold seats requests fail during the 1\smin failover.*\(2 in total\).*can't be lost/,
   );
   expect(result.advice).toContain("“Seats DB with a standby”");
   expect(after("Seats DB with a standby")).toMatchObject({ holds: true, found: expect.stringContaining("60,000") });
@@ -129,13 +129,11 @@ test("a surge shows its load on the components of every journey", async () => {
 });
 
 test.each([
-  ["API -> Cache, Postgres", false],
-  ["API -> Cache\nAPI -> Postgres: always", false],
-  ["API -> Cache, Cassandra x60", true],
-])("a new database repairs a cache outage only if it can serve the reads: %s", async (text, holds) => {
+  ["API -> Cache, Postgres", false, "is overloaded"],
+  ["API -> Cache\nAPI -> Postgres: always", false, "is down"],
+  ["API -> Cache, Cassandra x60", true, "keeps working"],
+])("a database covers a cache outage only if it can serve the misses: %s", async (text, holds, reason) => {
   const outage = genericFailure("cache", { type: "down", parts: ["cache"] }, "");
-  const { event, request } = await prepare("url-shortener", `Browsers -> lb -> API\n${text}`, outage.id, outage);
-  const among = (event.curveball.among ?? []).filter((id) => !["postgres", "cassandra"].includes(id));
-  const result = recoveryOf(request, { ...event, curveball: { ...event.curveball, among } });
-  expect([result.holds, result.found.includes("is overloaded")]).toEqual([holds, !holds]);
+  const { result } = await prepare("url-shortener", `Browsers -> lb -> API\n${text}`, outage.id, outage);
+  expect(result).toMatchObject({ holds, found: expect.stringContaining(reason) });
 });

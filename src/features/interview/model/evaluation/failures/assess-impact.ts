@@ -12,7 +12,7 @@ import type { Question } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
-import { nodesOn, toWhatIfEffect } from "./find-targets.ts";
+import { nodesOn, toWhatIfEffects } from "./find-targets.ts";
 import { type Finding, listFindings, type SolvedFailure } from "./list-findings.ts";
 import { readRepairs } from "./read-repairs.ts";
 
@@ -46,10 +46,11 @@ const journeyLabels: Readonly<Record<Impact, string>> = {
 /** Returns null if the design can't be analyzed with the failure. */
 export function solveFailure(analyzed: AnalyzedDesign, failure: TargetedCurveball): SolvedFailure | null {
   const repaired = readRepairs(analyzed, failure);
-  const effects = failure.effects.map((effect) => toWhatIfEffect(analyzed, repaired.design, effect));
+  const effects = failure.effects.flatMap((effect) => toWhatIfEffects(analyzed, repaired.design, effect));
   const consequence = assessEffects(repaired.analysis, catalog, effects, 1);
   const premise = asIfFixedNote(repaired.design, overloadedIds(analyzed.report.nodes));
-  const notes = premise === "" ? repaired.notes : [...repaired.notes, premise];
+  const managed = effects.length === 0 ? "A managed service hides the loss of one instance." : "";
+  const notes = [...repaired.notes, managed, premise].filter((note) => note !== "");
   return consequence && { ...repaired, notes, curveball: failure.curveball, effects, consequence };
 }
 

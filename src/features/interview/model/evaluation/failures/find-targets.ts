@@ -60,11 +60,10 @@ export function isStateful(design: Design, id: string): boolean {
   return isIn(design, id, "store", "replica", "cache") || fillsAny(design, node, ["coordinator"]);
 }
 
-/** Returns true if the diagram replicates the component, and one instance can fail alone. Assumed standbys don't count. */
-export function hasOwnStandby({ design, sketch, analysis }: AnalyzedDesign, id: string): boolean {
+/** Returns true if the diagram replicates the component. Assumed standbys don't count. */
+export function hasOwnStandby({ design, sketch }: AnalyzedDesign, id: string): boolean {
   const node = (sketch?.drawn ?? design).nodes.get(id);
   if (node === undefined || !(isStateful(design, id) || isIn(design, id, "broker"))) return false;
-  if (!listOutages(analysis).some(({ scope, target }) => scope === "instance" && target === id)) return false;
   const { standbys, replicasPerShard, copies, instances } = node.settings ?? {};
   // A cache's instances divide its keys, so only copies protect them.
   const count = Number(isIn(design, id, "cache") ? copies : instances);
@@ -78,15 +77,21 @@ export function hasOwnStandby({ design, sketch, analysis }: AnalyzedDesign, id: 
 
 /**
  * Returns what an event means for this design. In a question, `errors` takes down all of a component, but `down` and
- * `cold` hit one instance of a replicated one.
+ * `cold` hit one instance of a replicated one. That has no effect on a managed service, which fails only as a whole.
  */
-export function toWhatIfEffect(analyzed: AnalyzedDesign, repaired: Design, effect: ScenarioEffect): ScenarioEffect {
+export function toWhatIfEffects(
+  analyzed: AnalyzedDesign,
+  repaired: Design,
+  effect: ScenarioEffect,
+): readonly ScenarioEffect[] {
   const { type, target = "", amount } = effect;
-  if (type === "errors" && (amount ?? 1) === 1) return { ...omit(effect, "amount"), type: "down" };
-  if ((type !== "down" && type !== "cold") || amount !== undefined) return effect;
+  if (type === "errors" && (amount ?? 1) === 1) return [{ ...omit(effect, "amount"), type: "down" }];
+  if ((type !== "down" && type !== "cold") || amount !== undefined) return [effect];
   const hasReplica = edgesFrom(repaired, target).some(({ settings }) => settings?.["mode"] === "replication");
+  const oneInstance = { type: "down", target, amount: 1 } as const;
   // `readRepairs` makes a cache's replica one of its own copies.
-  const isCopied = hasReplica && isIn(repaired, target, "cache");
-  if (isCopied || hasOwnStandby(analyzed, target)) return { type: "down", target, amount: 1 };
-  return hasReplica ? { type: "down", target } : effect;
+  if (hasReplica && isIn(repaired, target, "cache")) return [oneInstance];
+  if (!hasOwnStandby(analyzed, target)) return [hasReplica ? { type: "down", target } : effect];
+  const hasInstances = listOutages(analyzed.analysis).some((one) => one.scope === "instance" && one.target === target);
+  return hasInstances ? [oneInstance] : [];
 }

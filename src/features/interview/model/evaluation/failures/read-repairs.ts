@@ -3,7 +3,7 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { hasDataOf } from "#src/core/compile/entities/has-data-of.ts";
 import { groupByOrder } from "#src/core/compile/resolve/call-group.ts";
 import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
-import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -11,14 +11,16 @@ import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
 import { isNamedAsStandby } from "#src/core/inference/names/role-hints.ts";
-import { indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { filterKeys, indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
+import { withEntities } from "../entities/with-entities.ts";
 import { isIn, namesOf } from "../node-queries.ts";
-import { withAssumed, withValues } from "../sketch/assume-settings.ts";
+import { fillsAny } from "../roles/shared-roles.ts";
+import { withValues } from "../sketch/assume-settings.ts";
 import { isStateful, targetsOf } from "./find-targets.ts";
 
 export interface RepairedDesign {
@@ -43,6 +45,7 @@ const timeoutFactor = 1.2;
  */
 export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: TargetedCurveball): RepairedDesign {
   const { design, analysis, report } = analyzed;
+  const drawn = analyzed.sketch?.drawn ?? design;
   const { nodeById, incoming, outgoing } = analysis.compiled.resolved;
   const [id = ""] = targetsOf(effects);
   const failed = nodeById.get(id);
@@ -50,6 +53,8 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const isNew = ({ target }: ResolvedEdge): boolean => curveball.among?.includes(target.node.id) === false;
   const isTwin = (edge: ResolvedEdge): boolean =>
     edge.target.kind.role === failed.kind.role && (isNew(edge) || isNamedAsStandby(design, edge.target.node.id, id));
+  const isCopy = (edge: ResolvedEdge): boolean =>
+    isTwin(edge) || (failed.kind.role === "cache" && isNamedAsStandby(design, edge.target.node.id, id));
   const isStaleCache = ({ other }: Sibling): boolean =>
     curveball.accepts === "stale" && isNew(other) && other.target.kind.role === "cache" && !isTwin(other);
   const isFallback = ({ call, other }: Sibling): boolean =>
@@ -61,7 +66,7 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const siblings = calls.flatMap((call) =>
     (outgoing[call.source.index] ?? []).flatMap((other) => (other.target === failed ? [] : { call, other })),
   );
-  const replication = isStateful(design, id) ? (outgoing[failed.index] ?? []).filter(isTwin) : [];
+  const replication = isStateful(design, id) ? (outgoing[failed.index] ?? []).filter(isCopy) : [];
   const base = siblings.filter(isStaleCache).reduce(withCacheInFront, replication.reduce(withReplica, design));
   const standbys = siblings.filter((one) => !isStaleCache(one) && (isTwin(one.other) || isFallback(one)));
   const normalMs = effects[0]?.type === "slow" ? (itemById(report.nodes, id)?.residenceMs.p99 ?? 0) : 0;
@@ -73,7 +78,11 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
     };
     const guarded = normalMs > 0 ? calls.filter(needsGuard) : [];
     const guard = { timeoutMs: Math.ceil(timeoutFactor * normalMs), circuitBreaker: true };
-    const changed = withSettings(used.reduce(withStandby, from), guarded, guard);
+    const changed = withSettings(
+      used.reduce((sofar, one) => withStandby(sofar, one, drawn), from),
+      guarded,
+      guard,
+    );
     const variant = changed === design ? null : evaluateVariant({ design: changed, catalog });
     const assumed = `This assumes a timeout and a circuit breaker on calls to ${nodeName(design, id)}.`;
     if (variant === null) return { design, analysis, notes: [] };
@@ -84,7 +93,9 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const unfit = standbys.filter((one) => gapOf(one) !== null);
   if (unfit.length === 0) return proposed;
   const fit = standbys.filter((one) => !unfit.includes(one));
-  const rest = read(fit, unfit.map(({ other }) => other).reduce(withoutEdge, base));
+  const pruned = unfit.map(({ other }) => other).reduce(withoutEdge, base);
+  // A sketch has entities only for its fallbacks, and they can change which stores a journey calls.
+  const rest = read(fit, fit.length === 0 && analyzed.sketch !== null ? withEntities(pruned, []) : pruned);
   return { ...rest, notes: [...rest.notes, ...unique(unfit.flatMap((one) => gapOf(one) ?? []))] };
 }
 
@@ -107,10 +118,12 @@ function describeGap(
   const lead = `${nodeName(drawn, id)} can't take over, because it`;
   // A queue only has to pass new messages on.
   const isQueue = isIn(drawn, id, "broker");
-  if (!isQueue && (isStateful(drawn, failed) || isStateful(drawn, id)))
-    return hasDataOf(compiled, standby, original)
-      ? null
-      : `${lead} doesn't get the data of ${nodeName(drawn, failed)}.`;
+  if (!isQueue && (isStateful(drawn, failed) || isStateful(drawn, id))) {
+    // One request can write a file and its record, but neither store has the other's data.
+    const holdsFiles = ({ node }: ResolvedNode): boolean => fillsAny(drawn, node, ["blob-store"]);
+    const isFit = holdsFiles(standby) === holdsFiles(original) && hasDataOf(compiled, standby, original);
+    return isFit ? null : `${lead} doesn't get the data of ${nodeName(drawn, failed)}.`;
+  }
   const needed = callsFrom(drawn, failed).flatMap(({ target }) => (target === id ? [] : target));
   if (callsFrom(drawn, id).length > 0 || (needed.length === 0 && !isQueue)) return null;
   return `${lead} isn't connected to ${isQueue ? "a consumer" : namesOf(drawn, needed)}.`;
@@ -134,13 +147,15 @@ function withCacheInFront(design: Design, { call, other }: Sibling): Design {
 }
 
 /** A standby gets no normal traffic to be sized by, so it gets the failed component's size and connection settings. */
-function withStandby(design: Design, { call, other }: Sibling): Design {
+function withStandby(design: Design, { call, other }: Sibling, drawn: Design): Design {
   // A primary waits for either of its synchronous replicas.
   if (call.mode === "replication") return withSettings(design, [call, other], { mode: "replication", quorum: 1 });
   const { node: original } = call.target;
   const target = other.target.node.id;
+  const typed = userSettings(drawn.nodes.get(target) ?? {});
+  const size = filterKeys(original.settings ?? {}, (key) => !Object.hasOwn(typed, key));
   const sized = mapNodes(withoutEdge(design, other), (node) =>
-    node.id === target && node.kind === original.kind ? withAssumed(node, original.settings ?? {}) : node,
+    node.id === target && node.kind === original.kind ? withValues(node, size) : node,
   );
   // Nothing falls back from an async call, so the standby takes over its messages.
   if (!callerWaits(call)) return withEdges(sized, [{ ...call.edge, target }]);
