@@ -31,9 +31,12 @@ export interface Area extends AreaScore {
   readonly items: readonly ReviewItem[];
 }
 
-/** Returns null for an item that's no achievement: using no hints, or an API that doesn't misuse GET. */
+/** Almost any note passes these, so a pass earns nothing. */
+const formChecks: readonly string[] = ["api writes", "entities keys"];
+
+/** Returns null for an item that belongs to no area's count. */
 export function areaOf({ id, kind, phase, isMet }: ReviewItem): AreaId | null {
-  if (kind === "hints" || (id === "api writes" && isMet)) return null;
+  if (kind === "hints" || (isMet && formChecks.includes(id))) return null;
   if (kind === "condition") return "diagram";
   if (kind === "number") return "estimates";
   if (kind === "curve ball") return "failures";

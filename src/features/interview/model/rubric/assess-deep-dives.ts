@@ -24,7 +24,7 @@ export function assessDeepDive(recording: Recording, round: Round, dive: DeepDiv
     at: [],
     asked,
     ...check,
-    ...(started ? { atMs: started.atMs } : { isSkipped: true, evidence: "You didn't reach this topic." }),
+    ...(started ? { atMs: started.atMs } : { isSkipped: true, evidence: "The interview didn't reach this topic." }),
     ...(rating && check.isMet === null && { evidence: "An interviewer rated your answer." }),
     ...rating,
   };

@@ -124,7 +124,7 @@ export function assessFailure(recording: Recording, round: Round, thrown: Thrown
     source: "computed",
     isMet: allMet([survival, prediction ?? survival]),
     evidence: joinNonEmpty([prediction?.isMet ? "Your prediction was right." : prediction?.evidence, outcome], " "),
-    advice: survival.isMet && question ? `Remember the outcome: ${question.asked.worked}` : repair,
+    advice: survival.isMet && question ? `Compare your prediction with the result: ${question.asked.worked}` : repair,
     at: effects.flatMap(({ target }) => target ?? []),
     atMs,
   };
