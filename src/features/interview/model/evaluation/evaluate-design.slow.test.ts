@@ -50,7 +50,7 @@ describe("roles", () => {
   );
 
   test("fails an upper limit if the role is missing", async () => {
-    const { result } = await evaluate("url-shortener", "CLIENT -> lb -> api -> redis");
+    const { result } = await evaluate("url-shortener", "CLIENT -> lb -> api");
     expect(result("cached")).toMatchObject({ holds: false, found: "The design has no link store" });
     expect(result("store-fails")?.cause).toBe(result("cached")?.cause);
   });
@@ -290,8 +290,7 @@ describe("flaws", () => {
     "fails a write that reaches only %s, although it gets a response",
     async (store) => {
       const { result } = await evaluate("payment-on-ramp", `CLIENT -> lb -> api -> ${store}`);
-      for (const id of ["written-first", "common answered-status"])
-        expect(result(id), id).toMatchObject({ holds: false, cause: "missing @payment-store" });
+      expect(result("common suitable-stores")).toMatchObject({ holds: false, cause: "data payments" });
     },
   );
 

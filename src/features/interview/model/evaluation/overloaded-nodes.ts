@@ -28,9 +28,6 @@ export function findOverloadedNode({ report, sketch }: AnalyzedDesign, journey: 
   return overloadedNodes(report).find(({ id }) => pathIds.has(id) || waitedFor.has(id));
 }
 
-/** Components that saturate at loads within this factor of each other tie as the bottleneck. */
-const tieFactor = 1.1;
-
 const maxListedNodes = 3;
 
 /** Describes the nodes that lack capacity: "API needs 19× its capacity, Links 7.1×". Returns null if there are none. */

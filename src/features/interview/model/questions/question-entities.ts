@@ -109,18 +109,21 @@ function entityTable(entities: readonly QuestionEntity[]): NonNullable<ModelAnsw
   );
 }
 
-/** Describes the entities in the released `data` format, for the readers of a question's JSON. */
+/** Describes the entities in the released `data` format, for route keywords and for a question's JSON. */
 export function dataFlowsOf(question: Question): readonly DataFlow[] {
   if (question.entities === undefined) return question.data ?? [];
-  return entitiesOf(question).map((entity) => ({
-    id: entity.id,
-    name: entity.plural,
-    producedBy: writersOf(entity, question),
-    neededBy: entity.readBy ?? [],
-    ...(entity.role !== undefined && { role: entity.role }),
-    ...(entity.via && { via: entity.via }),
-    ...(isMemoryEnough(entity) && { isTransient: true }),
-  }));
+  return entitiesOf(question).map((entity) => {
+    const role = entity.role ?? (entity.stores?.length === 1 ? entity.stores[0] : undefined);
+    return {
+      id: entity.id,
+      name: entity.plural,
+      producedBy: writersOf(entity, question),
+      neededBy: entity.readBy ?? [],
+      ...(role !== undefined && { role }),
+      ...(entity.via && { via: entity.via }),
+      ...(isMemoryEnough(entity) && { isTransient: true }),
+    };
+  });
 }
 
 export function withDataFlows(question: Question): Question {

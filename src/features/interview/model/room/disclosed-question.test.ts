@@ -22,7 +22,7 @@ function receivedAfter(...events: readonly InterviewEventData[]): Question {
 }
 
 const secrets = [
-  ...["followUp", "flaw", "outcome", "repair"].map((key) => `"${key}":`),
+  ...["followUp", "flaw", "outcome", "repair", "key", "fields", "store"].map((key) => `"${key}":`),
   ...answer.deepDives
     .flatMap((dive) => [...dive.answer, ...Object.values(dive.hints)])
     .map((text) => JSON.stringify(text)),
@@ -48,8 +48,10 @@ test("a take-home copy has the deep dive prompts, but no answer key", () => {
   expect(secretsIn(copy)).toEqual([]);
 });
 
-test("a remote candidate receives the roles only from the Design phase on", () => {
+test("a remote candidate receives the roles and entities only from the Design phase on", () => {
   expect(receivedAfter().roles).toBeUndefined();
+  expect(receivedAfter().entities).toBeUndefined();
+  expect(receivedAfter({ type: "phase", phase: "draw" }).entities?.[0]?.name).toBe("Message");
   expect(receivedAfter({ type: "phase", phase: "draw" }).roles).toEqual(question.roles);
 });
 

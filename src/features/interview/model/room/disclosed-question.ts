@@ -3,7 +3,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { expectedRolesOf } from "../evaluation/sketch/find-unneeded.ts";
 import type { ModelAnswer } from "../questions/model-answer.ts";
 import { type Question, type QuestionEntity, sharedRoleIds, topics } from "../questions/question.ts";
-import { entitiesOf } from "../questions/question-entities.ts";
+import { entitiesOf, lineageOf } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf, stableStringify } from "../recording/recording.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { currentSpec } from "../round/requirement-changes.ts";
@@ -84,14 +84,16 @@ function withoutAnswers(question: Question, round: Round): Question {
     curveBalls: [],
     followUps: [],
     traps: [],
-    ...(sharesRoles && question.entities && { entities: entitiesOf(question).map(withoutModelAnswer) }),
+    ...(sharesRoles && question.entities && { entities: checkedEntities(question) }),
     // The conditions are withheld, so `extras` also lists the roles that they expect.
     ...(sharesRoles && roles && { roles, ...(paths && { paths }), extras: [...expectedRolesOf(question)] }),
   };
 }
 
-function withoutModelAnswer({ key: _key, fields: _fields, store: _store, ...entity }: QuestionEntity): QuestionEntity {
-  return entity;
+/** Returns the entities that the diagram's checks need, without the fields of the model answer. */
+function checkedEntities(question: Question): readonly QuestionEntity[] {
+  const needed = new Set(entitiesOf(question).flatMap((entity) => lineageOf(entity, question)));
+  return [...needed].map(({ key: _key, fields: _fields, store: _store, ...entity }) => entity);
 }
 
 /** Removes the placeholders for undisclosed answers, which can't arrive after the interview ends. */

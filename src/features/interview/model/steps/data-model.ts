@@ -3,6 +3,7 @@ import type { Design, Endpoint, Entity, Journey } from "#src/core/design/documen
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { parseEntity } from "#src/core/design/text/parse-entity.ts";
+import { compareNames } from "#src/core/inference/names/role-hints.ts";
 import { excluding, findById } from "#src/core/util/collections.ts";
 import type { Question } from "../questions/question.ts";
 import { entitiesOf, mayMean } from "../questions/question-entities.ts";
@@ -34,7 +35,12 @@ export function checkEntities(design: Design, question: Question): Check | null 
   const noted = listEntities(design).map(entityName);
   const needed = entitiesOf(question).filter(({ key, from }) => key !== undefined && from === undefined);
   if (noted.length === 0 || needed.length === 0) return null;
-  const missing = needed.filter((entity) => !noted.some((name) => mayMean(name, entity)));
+  // "User" is a hint for many stores. If it's the name of an entity, it isn't a synonym for another.
+  const isTaken = (name: string): boolean =>
+    question.entities?.some((entity) => compareNames({ id: name }, entity) === "same") ?? false;
+  const missing = needed.filter(
+    (entity) => !noted.some((name) => mayMean(name, isTaken(name) ? { ...entity, hints: [] } : entity)),
+  );
   const advice = "List the records that each journey writes or reads before you choose their stores.";
   if (missing.length === 0) return { isMet: true, evidence: "You list every entity that the journeys need.", advice };
   const names = formatNameList(missing.map(({ name }) => name));

@@ -7,6 +7,7 @@ import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { assessScope } from "./assess-scope.ts";
+import { checkEntities } from "./data-model.ts";
 import { pendingDisclosures } from "./disclosures.ts";
 import { readValue } from "./read-estimates.ts";
 import { reviewNotes } from "./review-notes.ts";
@@ -61,6 +62,8 @@ test.each([
   ["Requirements\n- Hail a cab", "features", null],
   ["**Entities**\n* Ride - id, fare\n* Driver(id), Rider(id)", "entities keys", true],
   ["Entities: Ride, Driver", "entities keys", null],
+  ["Entities: Trip, Driver, Location", "entities listed", true],
+  ["Entities\nUser: password, name", "entities listed", false],
   ["API\npost /fare-estimates\nBook: POST /rides\n`updateLocation(lat, lng)`", "api journeys", true],
   ["API\nGET /fare\nPOST /rides", "api journeys", false],
   ["API\nGET /fare\nPOST /rides\na socket for pings", "api journeys", null],
@@ -69,6 +72,11 @@ test.each([
   ["POST /rides", "api journeys", undefined],
 ])("for the note %j, “%s” is %s", (text, id, isMet) => {
   expect(result(write(text), id)).toBe(isMet);
+});
+
+test("names the entities that the notes lack, even if another entity's name is a hint for their store", async () => {
+  const photos = write("Entities\nUser: password, name", await startCurrentRecording("photo-sharing"));
+  expect(checkEntities(lastDesign(photos), photos.question)?.evidence).toContain("Photo and PhotoFile");
 });
 
 const [wrong, right] = ["Estimates\nLocation updates: 4k", "Estimates\nLocation updates: 250k"];

@@ -1,14 +1,94 @@
 import { expect, test } from "vitest";
+import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
+import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch, scoreDesign } from "#tests/support/interview/sketches.ts";
+import type { Question } from "../../questions/question.ts";
 import { loadSpec } from "../../questions/question-designs.ts";
+import { withDataFlows } from "../../questions/question-entities.ts";
+import { readQuestion } from "../../questions/read-question.ts";
+import type { Recording } from "../../recording/recording.ts";
+import { lastDesign } from "../../recording/replay.ts";
+import { roundOf } from "../../round/interview-round.ts";
+import { listPlacements } from "../confirmations.ts";
+
+async function judge(given: string | Question, text: string) {
+  const question = typeof given === "string" ? await questionOf(given) : given;
+  const spec = await loadSpec(question);
+  const { conditions, details } = scoreDesign(drawSketch(text, spec), question, spec);
+  return { details, result: (id: string) => conditions.find((condition) => condition.id === id)?.result };
+}
+
+const sale = `Fans -> API gateway -> Seat map service, Booking service
+  Booking service -> Seats DB, Email queue; Email queue -> Ticket mailer -> SendGrid`;
+const wrongStore = `${sale}; Booking service -> Stripe
+  Ticket mailer -> Email templates (redis): read template
+  Seat map service -> Email templates`;
+
+test("fails a read of a store that holds other data, and says that the placement is a suggestion", async () => {
+  const { result, details } = await judge("ticket-booking", wrongStore);
+  expect(result("answered-browse")).toMatchObject({
+    holds: false,
+    found: '"View the seat map" reads only Email templates, and the seat sales are in Seats DB',
+  });
+  expect(details).toContain("The bookings live in: Seats DB (suggested)");
+});
+
+test("takes a line with holds as the answer, but still needs a write to that store", async () => {
+  const text = `${sale}; Booking service -> Stripe; Seat map service -> Falcon (redis)\nFalcon holds ShowSeat`;
+  const unfilled = await judge("ticket-booking", text);
+  expect(unfilled.details).toContain("The seat sales live in: Falcon\n");
+  expect(unfilled.result("answered-browse")?.found).toContain("reads Falcon, and nothing sends it the seat sales");
+  const filled = await judge("ticket-booking", `${text}\nBooking service -> Falcon`);
+  expect(filled.result("answered-browse")?.holds).toBe(true);
+});
+
+test.each([
+  ["Payment queue -> Stripe", false],
+  ["Payment queue -> Payment worker -> Stripe, Seats DB", true],
+  ["Payment queue -> Stripe ~> Webhook handler -> Seats DB", true],
+])("decides whether a queued payment's result is stored with %s: %s", async (line, holds) => {
+  const text = `${sale}; Seat map service -> Seats DB; Booking service -> Payment queue\n${line}`;
+  expect((await judge("ticket-booking", text)).result("answered-pay")?.holds).toBe(holds);
+});
+
+test("fails a delivery that nothing triggers", async () => {
+  const text = "Fans -> lb -> Booking service -> Seats DB, Stripe; Ticket mailer (service) -> SendGrid";
+  const { result } = await judge("ticket-booking", text);
+  expect(result("answered-pay")?.found).toBe("Nothing delivers the bookings to SendGrid");
+});
+
+test("fails an unsuitable store, which still serves its data", async () => {
+  const { result } = await judge("url-shortener", "Browsers -> lb -> api -> redis");
+  expect(result("suitable-stores")).toMatchObject({ holds: false, found: expect.stringContaining("only in Redis") });
+  expect(result("answered-redirect")).toMatchObject({ holds: true, found: "The links come from Redis" });
+});
 
 test("names the stage that doesn't write to the store, and not the unrelated stores that it uses", async () => {
-  const question = await questionOf("notifications");
-  const spec = await loadSpec(question);
   const text = `"Other teams", "Support" -> lb -> API -> delivery log cassandra
 API -> queue -> Sender worker -> Prefs cache, twilio`;
-  expect(scoreDesign(drawSketch(text, spec), question, spec).details).toContain(
+  expect((await judge("notifications", text)).details).toContain(
     "and nothing sends it the delivery statuses from Sender worker",
   );
+});
+
+test("judges a question file that has only the data flows of earlier releases", async () => {
+  const { entities: _, ...released } = withDataFlows(await questionOf("url-shortener"));
+  const read = readQuestion(JSON.stringify(released));
+  if (!read.ok) throw new Error(read.problem[0]?.message);
+  const text = "Browsers -> lb -> shorten service -> cassandra; lb -> redirect service -> redis";
+  expect((await judge(read.value, text)).result("answered-redirect")?.holds).toBe(false);
+  const fixed = await judge(read.value, `${text}, cassandra`);
+  expect(fixed.result("answered-redirect")?.holds).toBe(true);
+});
+
+test("keeps the candidate's choice of store until another store is drawn", async () => {
+  const holdersOf = (recording: Recording) =>
+    listPlacements(recording, lastDesign(recording), roundOf(recording.events)).map(({ holders }) => holders);
+  const started = await startCurrentRecording("url-shortener");
+  const drawn = confirmAllPaths(appendDrawing(started, "Browsers -> api -> redis, cassandra"));
+  const among = [...lastDesign(drawn).nodes.keys()];
+  const chosen = appendSteps(drawn, { type: "role", role: "link-store", nodes: ["redis"], among });
+  expect([holdersOf(drawn), holdersOf(chosen)]).toEqual([[["cassandra"]], [["redis"]]]);
+  expect(holdersOf(appendDrawing(chosen, "api -> memcached"))).toEqual([["cassandra"]]);
 });

@@ -234,7 +234,8 @@ function checkRead(subject: Subject, reader: JourneyPath): CheckResult {
   };
   const carriers = used.filter((id) => results.has(id) && isSource(id));
   const stated = holders.filter((id) => used.includes(id) && (subject.isAnswered || subject.isNamed(id)));
-  const empty = stated.filter((id) => !subject.reached.has(id) && needsWriter(subject, id, carriers));
+  const filled = entity.from === undefined ? subject.reached : results;
+  const empty = stated.filter((id) => !filled.has(id) && needsWriter(subject, id, carriers));
   const isEmpty = empty.length > 0 && (subject.isAnswered || empty.length === stated.length);
   const carrier =
     carriers.find((id) => holders.includes(id)) ?? carriers.find((id) => holdsData(drawn, id)) ?? carriers[0];

@@ -211,13 +211,16 @@ function answerFor(
   return listed.length === 0 ? undefined : unique(listed);
 }
 
-/** Returns the question's entity that a name means: by its own names, or else by a hint that no other entity has. */
+/** Returns the only entity that a name means: by its whole name, by a word of it, and then by a hint. */
 function matchEntity(name: string, question: Question): QuestionEntity | undefined {
   const entities = question.entities ?? entitiesOf(question);
-  const compare = (word: string) => compareNames({ id: name }, { id: word });
-  const exact = entities.find((each) => [each.name, each.plural, each.id].some((word) => compare(word) === "same"));
-  const [similar, rival] = entitiesOf(question).filter((each) => mayMean(name, each));
-  return exact ?? (rival === undefined ? similar : undefined);
+  const byName = (wanted: string) =>
+    entities.filter((each) =>
+      [each.name, each.plural, each.id].some((own) => compareNames({ id: name }, { id: own }) === wanted),
+    );
+  const byHint = entitiesOf(question).filter((each) => mayMean(name, each));
+  const [match, rival] = [byName("same"), byName("similar"), byHint].find(({ length }) => length > 0) ?? [];
+  return rival === undefined ? match : undefined;
 }
 
 /** Ranks the homes of an entity that isn't derived, likeliest first. */
