@@ -155,7 +155,7 @@ withoutRelay(
     await pressButton(privateArea(interviewer).getByRole("group", { name: /(?<!instance of )API goes down/ }), "Start");
     await expect(componentNode(page, "API")).toContainText("Down");
     await expect(page.locator("[data-pointer]")).toHaveCount(0);
-    await pressButton(page, "Some or all requests fail");
+    await pressButton(page, "Some or all requests keep failing");
     await expect(conversation.getByRole("status")).toHaveText(/Fix it on the canvas\.$/);
     await pressButton(interviewer, "End failure");
     await expect(componentNode(page, "API")).not.toContainText("Down");
@@ -186,7 +186,7 @@ test("an interview started from a link is recorded, and scored in another browse
   const link = await page.getByLabel("Candidate link").inputValue();
   const candidate = await browser.newPage({ baseURL: baseURL ?? "" });
   await candidate.goto(link);
-  await expect(candidate.getByRole("radio", { name: "Senior" })).toBeChecked();
+  await expect(candidate.getByRole("dialog").getByRole("radio", { name: "Senior" })).toBeChecked();
   await pressButton(candidate.getByRole("dialog"), "Start");
   await goToPhase(candidate, "Design");
   await quickAdd(candidate, "Browsers -> api -> postgres");

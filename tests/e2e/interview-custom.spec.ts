@@ -9,7 +9,15 @@ import {
   runCommandWhenAnalyzed,
   utilization,
 } from "./support/editor.ts";
-import { button, currentPhase, finishInterview, goToPhase, pressButton, quickAdd } from "./support/interview.ts";
+import {
+  button,
+  currentPhase,
+  finishInterview,
+  goToPhase,
+  pressButton,
+  quickAdd,
+  region,
+} from "./support/interview.ts";
 import { openRecording, showView, waitForScores } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -81,14 +89,17 @@ test("a remote candidate sees the early drawing, and gets the rates after Scope"
   expect(await dumpStorage(candidate)).not.toMatch(/ratePerSecond|at peak/);
   await goToPhase(page, "Design");
   await expect(currentPhase(candidate)).toContainText("Design");
-  await expect(componentNode(candidate, "Drivers")).toContainText("910");
+  await expect.poll(() => dumpStorage(candidate)).toContain("ratePerSecond");
   await quickAdd(candidate, "Load balancer -> api -> postgres");
   await finishInterview(candidate);
   expect(await copyForAiReview(page)).toContain('"Drivers find spots" requests succeed | Met');
-  const level = candidate.getByRole("heading", { name: /^Level reached/ });
-  await expect(level).toContainText("Not shared");
+  await showView(page, "Summary");
+  await region(page, "Results").getByRole("radio", { name: "Senior" }).press("Space");
+  const results = region(candidate, "Results");
+  await expect(results).toBeVisible({ timeout: 40_000 });
+  await expect(results).not.toContainText("Senior");
   await pressButton(page, "Share full question");
-  await expect(level).toContainText(/junior|mid/i);
+  await expect(results).toContainText("Level given by Interviewer: Senior", { timeout: 40_000 });
   await candidate.close();
 });
 
@@ -114,7 +125,7 @@ test("a design becomes a take-home question without its answers", async ({ page,
   await quickAdd(candidate, "Users -> lb -> api -> postgres");
   await finishInterview(candidate);
   await expect(candidate.getByText(/send the recording to your interviewer/)).toBeVisible();
-  expect(await copyForAiReview(candidate)).toContain("Level reached: Not shared");
+  expect(await copyForAiReview(candidate)).toMatch(/Diagram \d+ of \d+/);
   await pressButton(candidate, "Export");
   const returned = await captureDownload(candidate, () => pressButton(candidate, "Download recording"));
   await candidate.close();
@@ -122,7 +133,7 @@ test("a design becomes a take-home question without its answers", async ({ page,
   await openRecording(page, returned.bytes);
   await expect(button(page, "Try this question")).toBeVisible();
   await showView(page, "Summary");
-  await expect(page.getByRole("region", { name: "Level reached" })).not.toContainText(/\byou|Not shared/i);
+  await expect(region(page, "Results").getByRole("radio", { name: "Senior" })).toBeVisible();
   await showView(page, "Reference");
   await expect(page.getByText("Cassandra").filter({ visible: true }).first()).toBeVisible();
 });
