@@ -16,7 +16,7 @@ const lazyFeatures = [
   { what: "goals", words: "Save as question" },
   { what: "the on-call exercise", words: "Reveal root cause" },
   { what: "the interview list", words: "Your interviews" },
-  { what: "the rubric", words: "pass two deep dives out of three" },
+  { what: "the rubric", words: "but doesn't read prose" },
   { what: "a template", words: "Follow a link" },
 ] as const;
 

@@ -15,7 +15,7 @@ export function PracticeScreen(): ReactNode {
     return addListener(interviewListeners, refresh);
   }, []);
   // The suggestion and the past interviews would otherwise move the questions during a click.
-  if (interviews === null) return null;
+  if (interviews === null) return <p role="status">Loading…</p>;
   return (
     <PracticeOverview
       interviews={interviews}

@@ -193,7 +193,7 @@ export function Home(props: HomeProps) {
           </section>
         )}
         <Suspense>{view === "templates" && <TemplateGallery onChoose={openTemplate} />}</Suspense>
-        <Suspense>{view === "practice" && props.practice}</Suspense>
+        <Suspense fallback={<p role="status">Loading…</p>}>{view === "practice" && props.practice}</Suspense>
       </main>
       {isPaletteOpen && (
         <HomeCommandPalette

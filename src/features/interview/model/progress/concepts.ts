@@ -35,6 +35,18 @@ export function formatConcepts(entry: QuestionEntry): string {
   return titles.join(", ");
 }
 
+const conceptPatterns: readonly (readonly [string, RegExp])[] = [
+  ["caching", /\b(?:cach(?:e[ds]?|ing)|CDN)\b/i],
+  ["sharding", /\bshard/i],
+  ["replication", /\b(?:replica|standby|failover)/i],
+  ["queues", /\b(?:queue[ds]?|async\w*|backlog)\b/i],
+  ["search", /\b(?:search|geospatial) index/i],
+];
+
+/** Returns the concept that a check's title names, such as caching for "Most redirects are served from a cache". */
+export const findNamedConcept = (title: string): string | undefined =>
+  conceptPatterns.find(([, pattern]) => pattern.test(title))?.[0];
+
 const difficulties = ["Easy", "Medium", "Hard"] as const;
 
 /** The difficulty follows the lowest level at which the question is asked. */

@@ -37,11 +37,21 @@ test("the weakness names the deep dive or the dimension that the candidate misse
     concept: "algorithms",
     reason: "You missed “Short code design” in URL shortener.",
   });
-  expect(toResult(poorDesign, started.question).weakness).toEqual({
+  expect(toResult(poorDesign, started.question).weakness).toMatchObject({
     dimension: expect.stringMatching(/scale|structure|data/),
     reason: expect.stringMatching(/^You missed “.+” and \d+.related checks? in URL shortener\.$/),
   });
   expect(toResult({ ...poorDesign, nextSteps: [] }, started.question).weakness).toBeNull();
+});
+
+test("a missed check that names a concept leads to a question on that concept", () => {
+  const items = poorDesign.items.filter(({ title }) => title === "Most redirects are served from a cache");
+  const nextSteps = [
+    { change: "", why: "", where: "", at: [], items: items.map((item) => ({ ...item, isMet: false })) },
+  ];
+  const { weakness } = toResult({ ...poorDesign, nextSteps }, started.question);
+  expect(weakness?.concept).toBe("caching");
+  expect(suggestQuestion(weakness, "mid", ["url-shortener"])?.entry.id).toBe("autocomplete");
 });
 
 test.each(dimensions)("every level has two questions for %s", (dimension) => {

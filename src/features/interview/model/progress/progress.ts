@@ -1,4 +1,4 @@
-import { groupBy, maxBy, minBy } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, maxBy, minBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Dimension, Level, Question } from "../questions/question.ts";
@@ -7,11 +7,11 @@ import { deepDiveStep } from "../round/step-state.ts";
 import type { AreaScore } from "../rubric/areas.ts";
 import { mergeByCause, type ReviewItem } from "../rubric/review-item.ts";
 import type { InterviewSummary } from "../rubric/summarize-interview.ts";
-import { conceptsOf, deepDiveConcepts, easiestFirst } from "./concepts.ts";
+import { conceptsOf, deepDiveConcepts, easiestFirst, findNamedConcept } from "./concepts.ts";
 
 export interface Weakness {
   readonly dimension: string;
-  /** Set if the miss is a deep dive of a built-in question. */
+  /** Set if the miss is a deep dive of a built-in question, or a check that names a concept. */
   readonly concept?: string;
   readonly reason: string;
 }
@@ -62,7 +62,11 @@ function findWeakness({ nextSteps }: InterviewSummary, question: Question): Weak
   const checks = missed.filter((item) => conceptOf(item) === undefined);
   const dimensions = [...groupBy(checks, (item) => item.dimension)].map(([dimension, items]) => ({
     weight: dimension === "scope" ? 0 : items.length,
-    weakness: { dimension, reason: describe(items) },
+    weakness: {
+      dimension,
+      ...definedFields({ concept: findNamedConcept(items[0]?.title ?? "") }),
+      reason: describe(items),
+    },
   }));
   return maxBy([...deepDives, ...dimensions], ({ weight }) => weight)?.weakness ?? null;
 }

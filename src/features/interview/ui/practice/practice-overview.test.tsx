@@ -1,34 +1,27 @@
 // @vitest-environment dom
-import "@testing-library/jest-dom/vitest";
-import { cleanup, render, screen, waitFor, within } from "@testing-library/react";
+import { screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { ToastProvider } from "#src/editor/widgets/toast.tsx";
+import { expect, test, vi } from "vitest";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";
+import { renderPage } from "#tests/support/dom/render-page.tsx";
 import { click, expectText, find } from "#tests/support/dom/user.ts";
 import { startRecording } from "#tests/support/interview/recording.ts";
 import { PracticeOverview } from "./practice-overview.tsx";
 
-async function renderPage(attempts: readonly StoredInterview[] = []) {
+async function openPractice(attempts: readonly StoredInterview[] = []) {
   const onStart = vi.fn(async () => {});
   const onExercise = vi.fn(async () => {});
-  render(
-    <ToastProvider>
-      <PracticeOverview
-        interviews={attempts}
-        attempts={attempts}
-        hrefOf={({ recording }) => `#review/${recording.question.id}`}
-        setupHrefOf={(id) => `#setup/${id}`}
-        onStart={onStart}
-        onExercise={onExercise}
-        onRemove={() => expect.unreachable()}
-      />
-    </ToastProvider>,
+  renderPage(
+    <PracticeOverview
+      interviews={attempts}
+      attempts={attempts}
+      hrefOf={({ recording }) => `#review/${recording.question.id}`}
+      setupHrefOf={(id) => `#setup/${id}`}
+      onStart={onStart}
+      onExercise={onExercise}
+      onRemove={() => expect.unreachable()}
+    />,
   );
-  onTestFinished(() => {
-    cleanup();
-    localStorage.clear();
-  });
   await userEvent.click(screen.getByText("Interview questions"));
   const expectStart = (id: string, level: string, minutes: number) =>
     waitFor(() =>
@@ -50,7 +43,7 @@ async function search(text: string): Promise<void> {
 }
 
 test("a newcomer starts the suggested question in one click", async () => {
-  const { expectStart } = await renderPage();
+  const { expectStart } = await openPractice();
   const suggestion = screen.getByLabelText("Suggested question");
   expect(suggestion).toHaveTextContent(/A good first question.*URL shortener.*Easy/);
   expect([rows()[0]?.textContent, rows().at(-1)?.textContent]).toEqual([
@@ -62,7 +55,7 @@ test("a newcomer starts the suggested question in one click", async () => {
 });
 
 test("the search and the topic filter combine, and an empty list offers a way back", async () => {
-  await renderPage();
+  await openPractice();
   const total = rows().length;
   await search("twitter");
   expect(rows()[0]).toHaveTextContent(/^News feed Similar to Twitter/);
@@ -76,7 +69,7 @@ test("the search and the topic filter combine, and an empty list offers a way ba
 });
 
 test("a question starts with the chosen duration, at its level that's nearest to the chosen one", async () => {
-  const { expectStart } = await renderPage();
+  const { expectStart } = await openPractice();
   await search("netflix");
   await click("radio", "Junior");
   await click("radio", "60 min");
@@ -93,14 +86,14 @@ test("the last result shows in its question's row, and its miss decides the sugg
     recording: { ...attempt.recording, id: `attempt-${met}` },
     result: { scores: [{ id: "diagram", met, total: 18, isSkipped: false }], weakness },
   });
-  await renderPage([scored(17), scored(9)]);
+  await openPractice([scored(17), scored(9)]);
   await expectText(screen.getByLabelText("Suggested question"), /You missed “Failover” in Chat app.*Replication/);
   await search("whatsapp");
   expect(await find("link", "Last result: Diagram 17 of 18")).toHaveAttribute("href", "#review/chat");
 });
 
 test("an exercise starts in one click, and a repair question takes the shortest duration", async () => {
-  const { onExercise, expectStart } = await renderPage();
+  const { onExercise, expectStart } = await openPractice();
   await userEvent.click(screen.getByText("Five-minute practice"));
   const replication = within(await find("region", "Replication"));
   await userEvent.click(replication.getByRole("button", { name: /Goal: handle 3× peak load/ }));
