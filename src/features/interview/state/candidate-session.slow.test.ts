@@ -12,6 +12,7 @@ import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { transcriptOf } from "#src/features/interview/model/conversation/transcript.ts";
+import { genericFailure } from "#src/features/interview/model/curveballs/generic-failures.ts";
 import { deepDiveQuestion } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -327,6 +328,18 @@ test("hints stay on one problem until its solution, and end with an explanation"
     ["redirect", "shorten"].flatMap((id) => [1, 2, 3].map((level) => `condition common answered-${id} ${level}`)),
   );
   expect(hint).toBe("I have nothing to add about the diagram.");
+});
+
+test("a failure's first hint lists the repairs, and its second is the solution", async () => {
+  const { add, session, state, practice } = startPractice(current);
+  session.run("Draw", (design) => succeed(drawOn(design, "Browsers -> api -> postgres")), null);
+  const ball = { ...genericFailure("store", { type: "down", parts: ["*store"] }, "Replicate it."), journey: "shorten" };
+  add({ type: "curve-ball", ball, effects: [{ type: "down", target: "postgres" }] });
+  await vi.advanceTimersByTimeAsync(1000);
+  const first = await nextHint(state().design, practice);
+  expect(first).toMatchObject({ item: "ball any-store", level: 1, text: expect.stringContaining("with a replica") });
+  if (typeof first !== "string") add(first);
+  expect(await nextHint(state().design, practice)).toMatchObject({ level: 3, text: "Replicate it." });
 });
 
 test("the editor stores an interviewer's route once, and undo removes it before its connections", () => {

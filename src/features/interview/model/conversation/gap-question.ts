@@ -18,12 +18,11 @@ function describeGap(gap: Gap, recording: Recording): string {
   if (condition.result.isOfOverload && condition.test.type === "finding") return `At peak load, ${title}.`;
   const tests = flattenTest(condition.test);
   if (/ has no /.test(title) || tests.some(({ type }) => type === "setting")) return describeMissing(gap, recording);
-  return tests.every(isLimit) ? `${title}. The requirement is “${condition.says}”.` : `${title}.`;
+  return tests.every(canQuote) ? `${title}. The requirement is “${condition.says}”.` : `${title}.`;
 }
 
-/** The requirement behind a number of visits usually names a cache. */
-const isLimit = (test: Test): boolean =>
-  test.type === "figure" ? test.figure !== "visits" : test.type === "has" && test.atMost !== undefined;
+/** A number or a route means little without its requirement, but the one behind a number of visits names a cache. */
+const canQuote = (test: Test): boolean => (test.type === "figure" ? test.figure !== "visits" : test.type === "has");
 
 /** To name what's missing would give the fix away, unless the name only says what a store is for. */
 function describeMissing(gap: Gap, recording: Recording): string {

@@ -65,7 +65,7 @@ export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Questio
     title: risk.title,
     impact: risk.impact,
     advice: risk.prevention,
-    at: unique(risk.nodes),
+    at: unique([...risk.nodes, ...lookUpAll(analyzed.design.edges, risk.edges).map(({ target }) => target)]),
     cause: causeOf(risk),
   }));
 }
