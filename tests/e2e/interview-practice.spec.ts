@@ -18,13 +18,13 @@ import {
   send,
   startInterview,
 } from "./support/interview.ts";
+import { areaScore } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 120_000 });
 
-const level = (page: Page) => region(page, "Level reached").getByRole("heading", { level: 2 });
 const lastTurn = (page: Page) => conversation(page).getByRole("log").locator("> *").last();
-const failureStatus = (page: Page) => conversation(page).getByRole("status");
+const status = (page: Page) => conversation(page).getByRole("status");
 
 /** Answers in prose, picks the approach, and answers its follow-up correctly. */
 async function goDeep(page: Page, question: string, prose: string, approach: string) {
@@ -37,7 +37,9 @@ async function goDeep(page: Page, question: string, prose: string, approach: str
   await expect(conversation(page)).toContainText(`Right. ${followUp?.right.why}`);
 }
 
-test("a chat design without delivery and with two flawed deep dives stays at mid", async ({ page }) => {
+test("a chat design without delivery is asked about it first, and the review lists what stayed wrong", async ({
+  page,
+}) => {
   await chooseQuestion(page, "Chat app", "Senior");
   await expectAccessible(page, "the question picker", "dialog");
   await pressButton(page, "Start");
@@ -47,19 +49,25 @@ test("a chat design without delivery and with two flawed deep dives stays at mid
   await quickAdd(page, "Mobile and desktop apps -> load balancer -> websocket server -> cassandra, redis");
   await quickAdd(page, "websocket server ~> kafka -> notification worker -> FCM");
   await confirmRoutes(page);
+  await expect(lastTurn(page)).toContainText(/Kafka.* What would you change\?/);
+  await send(page, "I'd add Redis pub/sub.");
+  await expect(lastTurn(page)).toContainText("show me on the canvas");
+  await expect(status(page)).toHaveText("Answer by changing the diagram.");
+  await pressButton(page, "Move on");
   await goDeep(page, "chat", "The load balancer keeps each user on one server.", "Sticky load balancing");
   await expect(conversation(page)).toContainText("Your approach doesn't work here.");
-  await pressButton(page, "Some or all requests fail");
+  await pressButton(page, "It keeps working");
   await pressButton(page, /^(Move on|Continue)$/);
   const prose = "WebSockets use TCP, so messages are never lost or duplicated.";
   await goDeep(page, "chat", prose, "Rely on TCP's delivery guarantee");
   await finishInterview(page);
-  await expect(level(page)).toHaveText("Level reached Mid", { timeout: 60_000 });
+  await expect(areaScore(page, "Follow-ups")).toHaveText("0 of 2", { timeout: 60_000 });
+  await pressButton(region(page, "Next steps"), /^Show all/);
   for (const text of ["Sticky load balancing", "TCP", "recipient's connection server"])
     await expect(region(page, "Next steps")).toContainText(text);
 });
 
-test("a careful ride-hailing attempt repairs its failures and reaches senior", async ({ page }) => {
+test("a careful ride-hailing attempt closes its gap and repairs its failures", async ({ page }) => {
   await startInterview(page, "Ride-hailing", "Senior");
   await pressButton(page, "Start designing");
   for (const line of [
@@ -72,12 +80,17 @@ test("a careful ride-hailing attempt repairs its failures and reaches senior", a
     await quickAdd(page, line);
   await confirmRoutes(page);
 
+  await expect(lastTurn(page)).toContainText("A redelivered message repeats calls from Matching service to Rides DB.");
+  await quickAdd(page, "Matching service -> Rides DB: idempotent update");
+  await expect(status(page)).toHaveText("That fixes it.");
+  await pressButton(page, "Continue");
+
   await goDeep(page, "ride-hailing", "Keep the latest positions in Redis.", "In-memory index by geographic cell");
-  await expect(componentNode(page, "Driver lock")).toContainText("Down");
+  await expect(componentNode(page, "Driver lock")).toContainText("Down", { timeout: 30_000 });
   await expectAccessible(page, "a prediction in the conversation");
   await pressButton(page, /background work stalls/);
   await expect(lastTurn(page)).toContainText("Right.");
-  await expect(failureStatus(page)).toContainText("Fix it on the canvas.");
+  await expect(status(page)).toContainText("Fix it on the canvas.");
   await quickAdd(page, "Driver lock with a standby");
   await pressButton(page, "Continue");
   await expect(conversation(page)).toContainText("Your repair works.");
@@ -85,19 +98,19 @@ test("a careful ride-hailing attempt repairs its failures and reaches senior", a
   await goDeep(page, "ride-hailing", "Lock the driver while the offer is open.", "Distributed lock with a TTL");
   await pressButton(page, "It keeps working");
   await expect(lastTurn(page)).toContainText(/Not quite\..*fare/is);
-  await expect(failureStatus(page)).toContainText("Fix it on the canvas.");
+  await expect(status(page)).toContainText("Fix it on the canvas.");
   await pressButton(page, "Move on");
 
-  await goDeep(page, "ride-hailing", "Queue the requests by area.", "Durable queue per area");
-  await pressButton(page, "Some or all requests fail");
-  await expect(failureStatus(page)).toContainText("Fix it on the canvas.");
+  await pressButton(page, "Some or all requests keep failing");
+  await expect(status(page)).toContainText("Fix it on the canvas.");
   await quickAdd(page, "Ride service x200");
   await pressButton(page, "Continue");
   await pressButton(page, "See my review");
-  await expect(level(page)).toHaveText("Level reached Senior", { timeout: 60_000 });
+  await expect(areaScore(page, "Follow-ups")).toHaveText("2 of 2", { timeout: 60_000 });
+  await expect(areaScore(page, "Failures")).toHaveText("2 of 3");
   await pressButton(page, "All designs");
   await page.getByRole("link", { name: "Practice" }).click();
-  await expect(region(page, "Your interviews")).toContainText("Reached senior");
+  await expect(region(page, "Your interviews")).toContainText(/Diagram \d+ of \d+/);
 });
 
 test("facts, hints, and metrics appear only on request, and a draft survives a reload", async ({ page }) => {
@@ -107,7 +120,8 @@ test("facts, hints, and metrics appear only on request, and a draft survives a r
   await pressButton(page, "Users");
   await expect(lastTurn(page)).toContainText(/100.million/);
   await send(page, "Is cost a concern?");
-  await expect(lastTurn(page)).toContainText("That's up to you.");
+  await expect(lastTurn(page)).toContainText("I found no fact that matches");
+  await expect(button(conversation(page), "Latency")).toBeVisible();
   expect((await storedDesign(page, "URL shortener")).text).not.toMatch(/ratePerSecond|latencyTargets/);
 
   await pressButton(page, "Start designing");
@@ -121,9 +135,11 @@ test("facts, hints, and metrics appear only on request, and a draft survives a r
   await expect(lastTurn(page)).toContainText("Solution:");
 
   await confirmRoutes(page);
-  await page.getByLabel("Answer in your own words").fill("A counter in each server");
+  await expect(lastTurn(page)).toContainText(/At peak load, PostgreSQL needs [\d,.]+× its capacity/);
+  await page.getByLabel("Ask a question").fill("Can links expire");
   await page.reload();
-  await expect(page.getByLabel("Answer in your own words")).toHaveValue("A counter in each server");
+  await expect(page.getByLabel("Ask a question")).toHaveValue("Can links expire");
+  await expect(status(page)).toHaveText("Answer by changing the diagram.");
   await page.keyboard.press("=");
   await expect(page.getByText("Press Shift+R to show them").first()).toBeVisible();
   expect(await utilization(page, "API")).toBeNaN();
