@@ -1,0 +1,33 @@
+import { expectAccessible } from "./support/accessibility.ts";
+import {
+  button,
+  confirmRoutes,
+  conversation,
+  finishInterview,
+  pressButton,
+  quickAdd,
+  region,
+  startInterview,
+} from "./support/interview.ts";
+import { expect, test } from "./support/test.ts";
+
+test("a candidate says where an entity lives, and corrects it in the review", async ({ page }) => {
+  test.setTimeout(120_000);
+  await startInterview(page);
+  await pressButton(page, "Start designing");
+  await quickAdd(page, "Browsers -> load balancer -> api -> redis, cassandra");
+  const data = conversation(page).getByRole("list", { name: "Data" });
+  await pressButton(data, "Links Cassandra (suggested)");
+  await expectAccessible(page, "the choice of a store");
+  await pressButton(data.getByRole("group", { name: "Where do the links live?" }), "Redis");
+  await expect(button(data, "Links Redis")).toBeFocused();
+  await confirmRoutes(page);
+  await finishInterview(page);
+
+  const steps = region(page, "Next steps");
+  await expect(steps).toContainText("Redis", { timeout: 60_000 });
+  await button(page, "Correct a route or role").first().press("Enter");
+  await page.getByLabel("Where do the links live?").selectOption({ label: "Cassandra" });
+  await pressButton(page, "Save and score again");
+  await expect(steps).not.toContainText("Redis", { timeout: 60_000 });
+});
