@@ -3,7 +3,7 @@ import { nodeIndexOf } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { groupBy, minBy } from "#src/core/util/collections.ts";
 import type { Baseline } from "./baseline.ts";
-import type { Outage } from "./outage.ts";
+import { type Outage, outageOfEffects } from "./outage.ts";
 import type { DataLoss } from "./outage-impact-types.ts";
 
 /**
@@ -13,8 +13,10 @@ import type { DataLoss } from "./outage-impact-types.ts";
 export function computeDataLoss(
   { analysis, nodes, report }: Baseline,
   { down, zoneLosses }: ScenarioState,
-  { scope, target }: Outage,
+  outage: Outage,
 ): readonly DataLoss[] {
+  // A saved question about one instance loses the same writes as that instance's outage.
+  const { scope, target } = outage.scope === "scenario" ? outageOfEffects(analysis, outage.effects) : outage;
   const { resolved, state } = analysis.compiled;
   const lostFraction = (node: string): number => {
     const loss = state.zoneLosses?.has(node) ? undefined : zoneLosses?.get(node);
