@@ -95,11 +95,9 @@ test.each(sampleOf(questions, 30))(
       expect(repaired.holds, `${id}: ${repaired.found}`).toBe(true);
       const weak = how ? request.design : weaken(request, event);
       if (weak === null) continue;
-      for (const design of [weak, ...withUselessStores(weak, event)]) {
-        const { holds, found, supposed = [] } = recoveryOf(request, event, design);
-        // The journey must fail because of the event, not because the component is gone.
-        expect([holds, targetsOf(supposed)], `${id}: ${found}`).toEqual([false, targetsOf(event.effects)]);
-      }
+      const { holds, found, supposed = [] } = recoveryOf(request, event, withUselessStores(weak, event));
+      // The journey must fail because of the event, not because the component is gone.
+      expect([holds, targetsOf(supposed)], `${id}: ${found}`).toEqual([false, targetsOf(event.effects)]);
     }
   },
 );

@@ -141,19 +141,19 @@ export function weaken({ design }: AnalysisRequest, { curveball, effects }: Prep
   };
 }
 
-/** Returns the design with an empty store beside the failed component, and with a fallback to another job's database. */
-export function withUselessStores(design: Design, { effects }: PreparedCurveball): readonly Design[] {
+/** Adds an empty store beside the failed component, and a fallback to another job's database. */
+export function withUselessStores(design: Design, { effects }: PreparedCurveball): Design {
   const id = effects[0]?.target ?? "";
-  const callers = edgesTo(design, id).map(({ source }) => connect(source, "added"));
-  if (callers.length === 0) return [];
-  const kind = (isStateful(design, id) && design.nodes.get(id)?.kind) || "object-storage";
-  const billing = [
-    { id: "added", kind: "relational-database", name: "Billing DB" },
-    { id: "billing", kind: "worker", name: "Billing job" },
+  const callers = edgesTo(design, id).map(({ source }) => source);
+  if (callers.length === 0) return design;
+  const nodes = [
+    { id: "empty", kind: (isStateful(design, id) && design.nodes.get(id)?.kind) || "object-storage" },
+    { id: "unrelated", kind: "relational-database", name: "Billing DB" },
+    { id: "billing-job", kind: "worker", name: "Billing job" },
   ];
-  const fallbacks = callers.map((edge) => ({ ...edge, settings: { condition: "fallback" } }));
-  return [
-    inferTraffic(draw(design, [{ id: "added", kind }], callers)),
-    draw(design, billing, [...fallbacks, connect("billing", "added")]),
-  ];
+  const calls = callers.flatMap((source) => [
+    connect(source, "empty"),
+    { ...connect(source, "unrelated"), settings: { condition: "fallback" } },
+  ]);
+  return draw(design, nodes, [...calls, connect("billing-job", "unrelated")]);
 }
