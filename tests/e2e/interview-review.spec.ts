@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
+import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
 import { expectAccessible } from "./support/accessibility.ts";
 import {
   captureDownload,
@@ -14,6 +15,7 @@ import {
 import {
   button,
   confirmRoutes,
+  conversation,
   currentPhase,
   finishInterview,
   goToPhase,
@@ -21,15 +23,23 @@ import {
   quickAdd,
   region,
   revealMetrics,
+  send,
   startInterview,
 } from "./support/interview.ts";
-import { openRecording, recordingText, showView, timeline, waitForScores } from "./support/interview-review.ts";
+import {
+  areaScore,
+  openRecording,
+  recordingText,
+  showView,
+  timeline,
+  waitForScores,
+} from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 120_000 });
 const components = (page: Page) => page.locator(".react-flow__node-component");
 
-test("a review shows the level, next steps, and reference, and replays by keyboard", async ({ page }) => {
+test("a review shows the results, next steps, and reference, and replays by keyboard", async ({ page }) => {
   await startInterview(page);
   await goToPhase(page, "Design");
   await revealMetrics(page);
@@ -39,11 +49,13 @@ test("a review shows the level, next steps, and reference, and replays by keyboa
   await quickAdd(page, "api x80 -> postgres");
   await expect.poll(() => utilization(page, "API")).toBeLessThan(earlierUtilization);
   await finishInterview(page);
-  await expect(region(page, "Level reached").getByRole("heading", { level: 2 })).toHaveText(/Junior$/);
+  await expect(areaScore(page, "Diagram")).toHaveText(/^\d+ of \d+$/);
+  for (const area of ["Scope", "Estimates", "Failures", "Follow-ups"])
+    await expect(areaScore(page, area)).toHaveText("Skipped");
   const nextSteps = region(page, "Next steps").getByRole("listitem").getByRole("button");
   await nextSteps.first().press("Enter");
   await expect(region(page, "Final design").locator("[data-outlined]").first()).toBeVisible();
-  await page.getByRole("group", { name: "Deep dives" }).getByRole("button").first().press("Enter");
+  await page.getByRole("group", { name: "Follow-ups" }).getByRole("button").first().press("Enter");
   await expect(page.getByRole("heading", { name: "Model answer" })).toBeVisible();
   await expectAccessible(page, "the summary");
   await showView(page, "Reference");
@@ -71,8 +83,8 @@ test("a review shows the level, next steps, and reference, and replays by keyboa
   await expect(designName(page)).toHaveValue("URL shortener, minute 0");
   await expect(components(page)).toHaveCount(2);
   await page.goto("/#/interviews/first,second");
-  await expect(region(page, "Your interviews")).toContainText("Reached junior");
-  await expect(region(page, "Next question")).toContainText(/Work on \w+ next/);
+  await expect(region(page, "Your interviews")).toContainText(/Diagram \d+ of \d+/);
+  await expect(region(page, "Suggested question")).toContainText(/You missed .* in /);
   await region(page, "Your interviews").getByRole("link").press("Enter");
   await waitForScores(page);
   await expect(components(page)).toHaveCount(3);
@@ -107,7 +119,8 @@ test("a report and a custom question open from files, and a corrupt recording is
       (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
     const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
     expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([4, 4]);
-    for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Mid.*Next steps.*Reference design/s);
+    for (const text of [html, markdown])
+      expect(text).toMatch(/Scope \d of \d · Estimates.*Next steps.*Reference design/s);
     for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
       expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
     expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
@@ -167,7 +180,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await expect(currentPhase(other)).toHaveText("Design");
   await expect(other.getByTitle("Pause timer")).toHaveText(/^38:/);
   await finishInterview(other);
-  await expect(region(other, "Level reached")).toBeVisible();
+  await expect(region(other, "Results")).toBeVisible();
 
   await test.step("a later backup finishes the interview in the first browser", async () => {
     await pressButton(other, "All designs");
@@ -230,19 +243,123 @@ test.describe(() => {
   });
 });
 
-test("a second attempt shows what changed, and leads to the next question", async ({ page }) => {
-  async function attempt(sketch: string): Promise<void> {
-    await goToPhase(page, "Design");
-    await quickAdd(page, sketch);
-    await finishInterview(page);
+const longTimeout = { timeout: 60_000 };
+const photoAnswer = new URL(
+  "../../src/features/interview/model/questions/answers/photo-sharing.answer.json",
+  import.meta.url,
+);
+
+async function writeNote(page: Page, id: string, text: string): Promise<void> {
+  await page.locator(`[data-id=scope-${id}]`).dblclick();
+  await page.getByRole("textbox", { name: "Edit text" }).fill(text);
+  await page.keyboard.press("Escape");
+}
+
+/** Answers the open topic in prose, picks an approach, and gets its follow-up right. */
+async function answerTopic(page: Page, prose: string, approach: string): Promise<void> {
+  const { deepDives }: ModelAnswer = JSON.parse(readFileSync(photoAnswer, "utf8"));
+  const keys = deepDives.flatMap((dive) =>
+    [dive, ...dive.options].flatMap(({ followUp }) => followUp?.right.text ?? []),
+  );
+  await send(page, prose, "Answer in your own words");
+  await pressButton(conversation(page), approach);
+  await keys
+    .map((key) => button(page, key))
+    .reduce((any, one) => any.or(one))
+    .press("Enter");
+}
+
+async function predict(page: Page, outcome: string | RegExp): Promise<void> {
+  await pressButton(page, outcome);
+  await expect(conversation(page).getByRole("status")).toContainText(/handles this|Fix it/, longTimeout);
+}
+
+const moveOn = (page: Page): Promise<void> => pressButton(page, /^(?:Move on|Continue)$/);
+
+/** Opens the review, and returns the fraction that passed in each area. */
+async function readScores(page: Page): Promise<Record<string, number>> {
+  await pressButton(page, "See my review");
+  const scores: Record<string, number> = {};
+  for (const area of ["Scope", "Estimates", "Failures", "Follow-ups"]) {
+    const [met, total] = (await areaScore(page, area).innerText()).split(" of ");
+    scores[area] = Number(met) / Number(total);
   }
-  await startInterview(page);
-  await attempt("Browsers -> lb -> api -> dynamodb");
+  return scores;
+}
+
+/** Both attempts draw this sound diagram, and leave its risk open. */
+async function drawPhotoSharing(page: Page): Promise<void> {
+  await pressButton(page, "Start designing");
+  await quickAdd(page, "Users -> Load balancer -> Backend -> Redis, Cassandra, S3, Kafka");
+  await quickAdd(page, "Kafka -> Worker -> S3");
+  await quickAdd(page, "Users -> CDN -> S3");
+  await confirmRoutes(page);
+  await moveOn(page);
+}
+
+async function bluff(page: Page): Promise<void> {
+  await writeNote(page, "estimates", "Photo views per upload: 2");
+  await writeNote(page, "entities", "User: password, name");
+  await writeNote(page, "api", "POST /api");
+  await drawPhotoSharing(page);
+  await answerTopic(page, "Cassandra is web scale so it needs no partitioning", "Something else");
+  await expect(conversation(page)).toContainText("Here's the model answer.");
+  await predict(page, "It keeps working");
+  await moveOn(page);
+  await answerTopic(page, "I do not know.", "Something else");
+  await predict(page, /too slowly/);
+  await quickAdd(page, "CDN -> Empty bucket");
+  await expect(conversation(page).getByRole("status")).toContainText("Empty bucket", longTimeout);
+  await pressButton(page, "Move on");
+  await predict(page, "It keeps working");
+  await moveOn(page);
+}
+
+/** A second attempt gets other topics and failures. */
+async function attemptCarefully(page: Page): Promise<void> {
+  for (const question of ["How much traffic is there?", "How long do we keep photos?", "Where are the users?"])
+    await send(page, question);
+  await writeNote(page, "estimates", "Photo views per upload: 80\nPeak upload bytes per second: 500 * 2 MB");
+  await writeNote(page, "entities", "User: userId, name\nPhoto: photoId, userId, url");
+  await drawPhotoSharing(page);
+  await answerTopic(page, "Delete the cached profile after the write.", "Invalidate the cached profile on upload");
+  await predict(page, "It keeps working");
+  await moveOn(page);
+  await answerTopic(page, "Hash the photo ID, so that new photos spread evenly.", "Shard by photo ID");
+  await predict(page, "It keeps working");
+  await moveOn(page);
+  await predict(page, "It keeps working");
+  await moveOn(page);
+}
+
+test("a bluff scores below a careful attempt in every area that it skipped or faked", async ({ page }) => {
+  test.slow();
+  await startInterview(page, "Photo sharing", "Senior");
+  await bluff(page);
+  const bluffed = await readScores(page);
+  await expect(region(page, "Results")).toContainText("Explanations weren't assessed");
+  await expect(page.locator("body")).not.toContainText(/\b(?:junior|mid|senior|staff)\b/i);
+
+  const nextSteps = region(page, "Next steps");
+  await pressButton(nextSteps, /^Show all/);
+  for (const gap of [
+    "You didn't ask early about load, retention, and geography",
+    /Photo views per upload: You estimated 2 \(40× too low\)/,
+    "Your entities have nothing like Photo",
+    "S3 becomes 20× slower",
+    "can get out of sync",
+    "You chose “Something else”",
+    "You said that you didn't know",
+  ])
+    await expect(nextSteps).toContainText(gap);
+
   await pressButton(page, "Practice again");
-  await attempt("Browsers -> lb -> api -> redis, dynamodb");
-  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*cache/, { timeout: 30_000 });
+  await attemptCarefully(page);
+  const careful = await readScores(page);
+  for (const [area, score] of Object.entries(careful)) expect(bluffed[area], area).toBeLessThan(score);
+  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*asked about load/, longTimeout);
   await page.goto("./#/practice");
-  await pressButton(region(page, "Your interviews"), /^Start “/);
+  await pressButton(region(page, "Suggested question"), "Start interview");
   await expect(currentPhase(page)).toHaveText("Scope");
 });
 
@@ -268,7 +385,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await expect(diagram).toContainText("only some requests reach DynamoDB");
   await expect(button(diagram, "Correct a route or role")).toBeFocused();
   await page.reload();
-  await expect(region(page, "Level reached")).toContainText(
+  await expect(region(page, "Results")).toContainText(
     /corrected the route of "Follow a link".*Redis.*"link store": DynamoDB/,
     { timeout: 30_000 },
   );
