@@ -7,6 +7,7 @@ import type { Question } from "../questions/question.ts";
 import { type AnalyzedDesign, analyzeForEvaluation, type SketchFacts } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
 import { placeEntities } from "./entities/place-entities.ts";
+import { storeMatch } from "./entities/store-match.ts";
 import { findDualWrites, withFallbackData } from "./entities/with-entities.ts";
 import { matchRoles, withThirdParties } from "./roles/match-roles.ts";
 import { applyFacts } from "./sketch/apply-facts.ts";
@@ -54,8 +55,9 @@ export function analyzeRequest(
     journeyIds.filter((id) => question.paths?.[id]?.isPublic === true),
   );
   const placements = placeEntities({ design, question, paths, confirmations });
+  const stores = placements.map((placement) => storeMatch(design, question, placement));
   const reading = {
-    roles: matchRoles({ design, question, roles, paths, unneededIds, placements, confirmations }),
+    roles: matchRoles({ design, question, roles, paths, unneededIds, stores, confirmations }),
     paths,
     unneeded,
   };

@@ -43,13 +43,13 @@ export function roleName(question: Question, id: string): string {
   return role?.name ?? (entity === undefined ? id : `store for the ${entity.plural}`);
 }
 
-export function wordsFor({ name, plural, hints = [] }: QuestionEntity): readonly string[] {
+export function synonymsOf({ name, plural, hints = [] }: QuestionEntity): readonly string[] {
   return [name, plural, ...hints];
 }
 
 /** Returns true if a name shares a word with an entity's names or hints. */
 export function mayMean(name: string, entity: QuestionEntity): boolean {
-  return wordsFor(entity).some((word) => compareNames({ id: name }, { id: word }) !== "different");
+  return synonymsOf(entity).some((word) => compareNames({ id: name }, { id: word }) !== "different");
 }
 
 export function isMemoryEnough({ stores = durableStores, namedStores = [] }: QuestionEntity): boolean {

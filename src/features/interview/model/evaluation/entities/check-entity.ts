@@ -233,10 +233,10 @@ function checkRead(subject: Subject, reader: JourneyPath): CheckResult {
     return keepsRecords || [...fedStages(subject), ...reader.nodes].includes(id);
   };
   const carriers = used.filter((id) => results.has(id) && isSource(id));
-  const stated = holders.filter((id) => used.includes(id) && (subject.isAnswered || subject.isNamed(id)));
+  const expected = holders.filter((id) => used.includes(id) && (subject.isAnswered || subject.isNamed(id)));
   const filled = entity.from === undefined ? subject.reached : results;
-  const empty = stated.filter((id) => !filled.has(id) && needsWriter(subject, id, carriers));
-  const isEmpty = empty.length > 0 && (subject.isAnswered || empty.length === stated.length);
+  const empty = expected.filter((id) => !filled.has(id) && needsWriter(subject, id, carriers));
+  const isEmpty = empty.length > 0 && (subject.isAnswered || empty.length === expected.length);
   const carrier =
     carriers.find((id) => holders.includes(id)) ?? carriers.find((id) => holdsData(drawn, id)) ?? carriers[0];
   if (carrier !== undefined && !isEmpty)

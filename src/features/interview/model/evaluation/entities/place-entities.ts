@@ -5,7 +5,7 @@ import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
 import { followWrites, holdsData, isFed } from "#src/core/inference/entities/follow-writes.ts";
 import {
   type Contents,
-  type EntityWords,
+  type EntityKeywords,
   guessContents,
   mentions,
 } from "#src/core/inference/entities/guess-contents.ts";
@@ -19,7 +19,7 @@ import {
   lineageOf,
   mayMean,
   placementId,
-  wordsFor,
+  synonymsOf,
   writersOf,
 } from "../../questions/question-entities.ts";
 import { isIn, nodesOf, sourcesOf } from "../node-queries.ts";
@@ -93,7 +93,7 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
   ]);
   const onWritePath = awaitedBy(pathsOf(writers));
   const read = new Set(pathsOf(entity.readBy ?? []).flatMap((path) => [...usedBy(design, path)]));
-  const words = wordsOf(diagram, entity);
+  const words = keywordsOf(diagram, entity);
   const answer = answerFor(diagram, entity);
   const contentsOf = memoize((node: DesignNode): Contents => {
     // A service is named for the records that it handles, so only a hint says that it holds them.
@@ -154,7 +154,7 @@ function isOutput(
   design: Design,
   node: DesignNode,
   contents: Contents,
-  { own }: EntityWords,
+  { own }: EntityKeywords,
   awaited: ReadonlySet<string>,
 ): boolean {
   const feeders = sourcesOf(design, node.id).filter(({ id }) => holdsData(design, id) || !awaited.has(id));
@@ -178,20 +178,20 @@ function outsideWriters({ design, paths }: Diagram, copy: QuestionEntity, origin
   );
 }
 
-function wordsOf({ design, question }: Diagram, entity: QuestionEntity): EntityWords {
+function keywordsOf({ design, question }: Diagram, entity: QuestionEntity): EntityKeywords {
   const entities = entitiesOf(question);
   const rootOf = (each: QuestionEntity) => lineageOf(each, question).at(-1);
   const isRelative = (other: QuestionEntity): boolean => rootOf(other) === rootOf(entity);
   const relatives = entities.filter(isRelative);
   const readers = relatives.flatMap(({ readBy = [] }) => readBy);
   const related = [
-    ...relatives.flatMap(wordsFor),
+    ...relatives.flatMap(synonymsOf),
     ...[...readers, ...writersOf(entity, question)].map((id) => journeyName(design, id)),
     ...readers.flatMap((id) => question.paths?.[id]?.hints ?? []),
   ];
   return {
     // The names that earlier releases' questions give their data are descriptions, such as "stored records".
-    own: question.entities === undefined ? (entity.hints ?? []) : wordsFor(entity),
+    own: question.entities === undefined ? (entity.hints ?? []) : synonymsOf(entity),
     related: entity.hints === undefined ? null : related,
     others: entities.filter((other) => !isRelative(other)).flatMap(({ hints = [] }) => hints),
     system: question.title,
@@ -227,7 +227,7 @@ function matchEntity(name: string, question: Question): QuestionEntity | undefin
 function rulesForSource(
   design: Design,
   options: readonly Option[],
-  words: EntityWords,
+  words: EntityKeywords,
   hasWriters: boolean,
 ): readonly Rule[] {
   const isUsed: Rule = ({ isWritten, isRead }) => (hasWriters ? isWritten : isRead);

@@ -12,8 +12,6 @@ import {
 import { excluding, findById, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { Question, Role, SharedRoleId } from "../../questions/question.ts";
-import { placementId, roleName } from "../../questions/question-entities.ts";
-import { type Placement, possibleHolders } from "../entities/place-entities.ts";
 import { categoryOf, isIn, nodesOf } from "../node-queries.ts";
 import type { Confirmations, JourneyPath, RoleMatch } from "../sketch-reading.ts";
 import { fillsAny } from "./shared-roles.ts";
@@ -42,12 +40,13 @@ interface RoleContext {
   readonly roles: readonly Role[];
   readonly paths: readonly JourneyPath[];
   readonly unneededIds: ReadonlySet<string>;
-  readonly placements: readonly Placement[];
+  /** The roles that the holders of entities fill. */
+  readonly stores: readonly RoleMatch[];
   readonly confirmations: Confirmations | undefined;
 }
 
 export function matchRoles(context: RoleContext): readonly RoleMatch[] {
-  const stores = context.placements.map((placement) => storeMatch(context, placement));
+  const { stores } = context;
   const roles = context.roles.flatMap((role) => {
     if (stores.some(({ id }) => id === role.id)) return [];
     const { likeliest, others, isUnclear } = rankCandidates(context, role);
@@ -67,21 +66,7 @@ export function matchRoles(context: RoleContext): readonly RoleMatch[] {
   return [...stores.filter((store) => findById(stores, store.id) === store), ...roles];
 }
 
-/** An entity's holders fill its role. If one of them suits it, the others are only copies. */
-function storeMatch({ design, question }: RoleContext, { entity, holders, isAnswered, suits }: Placement): RoleMatch {
-  const id = placementId(entity);
-  const nodes = holders.some(suits) ? holders.filter(suits) : holders;
-  return {
-    id,
-    name: roleName(question, id),
-    nodes: unique([...nodes, ...nodes.flatMap((node) => replicasOf(design, node))]),
-    candidates: unique([...nodes, ...possibleHolders(design, entity)]),
-    isUnclear: false,
-    entity: { records: entity.plural, isSuggested: !isAnswered },
-  };
-}
-
-function replicasOf(design: Design, id: string): readonly string[] {
+export function replicasOf(design: Design, id: string): readonly string[] {
   if (!isIn(design, id, "store")) return [];
   return callsFrom(design, id)
     .filter(({ target, settings }) => settings?.["mode"] === "replication" || isIn(design, target, "replica"))
