@@ -180,7 +180,7 @@ it("the candidate receives only the revealed parts of the question until the hos
   expect(eventsIn(log)).toContainEqual(expect.objectContaining(rating));
 });
 
-it("nobody receives a note that's older than their arrival, even with the full question", async () => {
+it("a guest who joins later doesn't receive the host's notes, even with the full question", async () => {
   const { host, enter } = await startInterview();
   host.log.add({ type: "note", id: "early", text: "Words", at: [], isPrivate: true });
   const guests = [await enter("sam"), await enter(candidate)];

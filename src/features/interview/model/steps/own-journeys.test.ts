@@ -90,11 +90,11 @@ test("a running interview without journeys gets the prompt's, and none from the 
   const started = await recordingOf(questionOf(bikes));
   const design = withText(started.start, "Requirements\n- Riders unlock a bike\n- Riders report damage, 70/s");
   const recording = appendSteps(started, design, { type: "phase", phase: "draw" });
-  const told = pendingDisclosures(recording, roundOf(recording.events)).reduce(
+  const disclosed = pendingDisclosures(recording, roundOf(recording.events)).reduce(
     (each, { apply }) => apply(each),
     design,
   );
-  expect([...told.journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([5000, 2000, 5.787]);
+  expect([...disclosed.journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([5000, 2000, 5.787]);
 });
 
 const bloodBank =

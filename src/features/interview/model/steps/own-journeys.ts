@@ -86,11 +86,11 @@ export const setSender: Command<{ readonly id: string; readonly name: string }> 
   return journey ? succeed(withSender(design, journey, name)) : rejectUnknownId("journeys", id);
 };
 
-const boardOf = ({ board }: Question): QuestionSpec => ("template" in board ? { nodes: [], journeys: [] } : board);
+const specIn = ({ board }: Question): QuestionSpec => ("template" in board ? { nodes: [], journeys: [] } : board);
 
 /** Returns the first rows of the table in which a person sets the traffic of a question that has no journeys. */
 export function guessTraffic(question: Question): Design {
-  const given = specToDesign(boardOf(question), question.title);
+  const given = specToDesign(specIn(question), question.title);
   const [first = defaultClient] = clientsOf(given);
   return guessJourneys(question.asks).reduce(
     (design, { journey, sender = recordName(first) }) =>
@@ -101,8 +101,8 @@ export function guessTraffic(question: Question): Design {
 
 /** Makes the table's rows the question's journeys, so that they're disclosed like those of a built-in question. */
 export function withTraffic(question: Question, traffic: Design): Question {
-  const board = boardOf(question);
-  const given = board.nodes.filter((node) => !sameJson(node, defaultClient));
+  const spec = specIn(question);
+  const given = spec.nodes.filter((node) => !sameJson(node, defaultClient));
   const senders = new Map<string, DesignNode>();
   const journeys = [...traffic.journeys.values()].map((journey, index) => {
     const client: DesignNode = traffic.nodes.get(journey.source) ?? defaultClient;
@@ -115,5 +115,5 @@ export function withTraffic(question: Question, traffic: Design): Question {
     (journey) => `${recordName(journey)}: ${formatRateOf(journey.ratePerSecond ?? 0)} at peak.`,
   );
   const load = { says: rates.join(" ").slice(0, limits.textFieldLength) };
-  return { ...question, board: { ...board, nodes, journeys }, facts: { load, ...question.facts } };
+  return { ...question, board: { ...spec, nodes, journeys }, facts: { load, ...question.facts } };
 }

@@ -54,7 +54,7 @@ const pluralSubject =
 const notVerb =
   /^(?:an?|about|around|at|by|every|for|from|in|of|on|over|per|to|up|with|are|arrive|average|come|peak|reach|run|total)\b/i;
 
-/** Returns the subject of a clause as a client's name, or undefined if it names nobody. */
+/** Returns the subject of a clause as a client's name, or undefined if it names no sender. */
 function readSender(text: string): string | undefined {
   const one = countedSender.exec(text)?.[1];
   if (one) return capitalize(/s$|^people$/i.test(one) ? one : `${one}s`);
