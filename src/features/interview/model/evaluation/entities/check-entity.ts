@@ -61,7 +61,7 @@ export function checkStoreTypes(analyzed: AnalyzedDesign): CheckResult {
   if (subject === undefined)
     return placed.length === 0
       ? { holds: null, at: [], found: "No data is stored yet" }
-      : { holds: true, at: placed.flatMap(({ holders }) => holders), found: "Every store suits its data" };
+      : { holds: true, at: placed.flatMap(({ holders }) => holders), found: "No data is in a store of the wrong type" };
   const { entity, holders, sketch } = subject;
   const isLost =
     !isMemoryEnough(entity) && nodesOf(sketch.drawn, holders).every((node) => fillsAny(sketch.drawn, node, ["cache"]));
