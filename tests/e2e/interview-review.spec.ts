@@ -379,14 +379,14 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await route.getByRole("checkbox", { name: "API → Redis" }).press("Space");
   await route.getByRole("checkbox", { name: "API → Cassandra" }).uncheck();
   await route.getByRole("checkbox", { name: "API → DynamoDB" }).check();
-  await page.getByLabel("Which component is your link store?").selectOption({ label: "DynamoDB" });
+  await page.getByLabel("Where do the links live?").selectOption({ label: "DynamoDB" });
   await pressButton(page, "Save and score again");
   await expect(button(diagram, /^Met: .*served from a cache/)).toBeVisible({ timeout: 30_000 });
   await expect(diagram).toContainText("only some requests reach DynamoDB");
   await expect(button(diagram, "Correct a route or role")).toBeFocused();
   await page.reload();
   await expect(region(page, "Results")).toContainText(
-    /corrected the route of "Follow a link".*Redis.*"link store": DynamoDB/,
+    /corrected the route of "Follow a link".*Redis.*"link[^"]*": DynamoDB/,
     { timeout: 30_000 },
   );
 });
