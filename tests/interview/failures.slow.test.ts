@@ -58,6 +58,8 @@ function outcomesInWhatIf(request: AnalysisRequest, events: readonly PreparedCur
   // The published type lists only some of the fields.
   const consequences: readonly Consequence[] = JSON.parse(JSON.stringify(whatIf(file, { first }).consequences));
   return events.map(({ prediction }): Impact => {
+    // A managed service has no instance to fail.
+    if (prediction?.supposed.length === 0) return "nothing";
     const row = consequences.find(({ loss }) => sameJson(loss.effects, prediction?.supposed)) ?? expect.unreachable();
     const path = pathsOf(analyzed).find(({ journey }) => journey === prediction?.about.at(-1)) ?? expect.unreachable();
     const isOwn = ({ id }: { id: string }): boolean => id === path.journey;
@@ -69,7 +71,8 @@ function outcomesInWhatIf(request: AnalysisRequest, events: readonly PreparedCur
     if (lasting) return "slow";
     if (row.backlogs.some(isOnPath) || row.saturated.some(({ node }) => path.laterNodes.includes(node)))
       return "stalls";
-    if (row.fallbacks.some(({ node }) => isIn(analyzed.design, node, "broker"))) return "stalls";
+    const isHit = targetsOf(row.loss.effects).some((node) => isOnPath({ node }));
+    if (isHit && row.fallbacks.some(({ node }) => isIn(analyzed.design, node, "broker"))) return "stalls";
     const brief = row.transition ?? row.interruption;
     return brief && (brief.phases ?? [brief]).some(({ journeys }) => journeys.some(isOwn)) ? "failover" : "nothing";
   });

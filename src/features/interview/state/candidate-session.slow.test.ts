@@ -333,8 +333,11 @@ test("hints stay on one problem until its solution, and end with an explanation"
 test("a failure's first hint lists the repairs, and its second is the solution", async () => {
   const { add, session, state, practice } = startPractice(current);
   session.run("Draw", (design) => succeed(drawOn(design, "Browsers -> api -> postgres")), null);
-  const ball = { ...genericFailure("store", { type: "down", parts: ["*store"] }, "Replicate it."), journey: "shorten" };
-  add({ type: "curve-ball", ball, effects: [{ type: "down", target: "postgres" }] });
+  const failure = {
+    ...genericFailure("store", { type: "down", parts: ["*store"] }, "Replicate it."),
+    journey: "shorten",
+  };
+  add({ type: "curve-ball", ball: failure, effects: [{ type: "down", target: "postgres" }] });
   await vi.advanceTimersByTimeAsync(1000);
   const first = await nextHint(state().design, practice);
   expect(first).toMatchObject({ item: "ball any-store", level: 1, text: expect.stringContaining("with a replica") });

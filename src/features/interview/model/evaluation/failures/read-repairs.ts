@@ -51,16 +51,20 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const failed = nodeById.get(id);
   if (failed === undefined) return { design, analysis, notes: [] };
   const isNew = ({ target }: ResolvedEdge): boolean => curveball.among?.includes(target.node.id) === false;
+  // Read replicas are named alike, but they already share the reads.
+  const isStandby = ({ target }: ResolvedEdge): boolean =>
+    failed.kind.role !== "replica" && isNamedAsStandby(design, target.node.id, id);
   const isTwin = (edge: ResolvedEdge): boolean =>
-    edge.target.kind.role === failed.kind.role && (isNew(edge) || isNamedAsStandby(design, edge.target.node.id, id));
-  const isCopy = (edge: ResolvedEdge): boolean =>
-    isTwin(edge) || (failed.kind.role === "cache" && isNamedAsStandby(design, edge.target.node.id, id));
+    edge.target.kind.role === failed.kind.role && (isNew(edge) || isStandby(edge));
+  const isCopy = (edge: ResolvedEdge): boolean => isTwin(edge) || (failed.kind.role === "cache" && isStandby(edge));
   const isStaleCache = ({ other }: Sibling): boolean =>
     curveball.accepts === "stale" && isNew(other) && other.target.kind.role === "cache" && !isTwin(other);
   const isFallback = ({ call, other }: Sibling): boolean =>
     other.condition === "fallback" &&
     other.target.kind.id !== "dead-letter-queue" &&
     (isNew(other) || (other.target.kind.role !== "broker" && backs(other, call, outgoing[call.source.index] ?? [])));
+  const takesMessages = ({ call, other }: Sibling): boolean =>
+    call.source.kind.role === "broker" && isNew(other) && isStateful(design, other.target.node.id);
 
   const calls = incoming[failed.index] ?? [];
   const siblings = calls.flatMap((call) =>
@@ -68,13 +72,17 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   );
   const replication = isStateful(design, id) ? (outgoing[failed.index] ?? []).filter(isCopy) : [];
   const base = siblings.filter(isStaleCache).reduce(withCacheInFront, replication.reduce(withReplica, design));
-  const standbys = siblings.filter((one) => !isStaleCache(one) && (isTwin(one.other) || isFallback(one)));
+  const standbys = siblings.filter(
+    (one) => !isStaleCache(one) && (isTwin(one.other) || isFallback(one) || takesMessages(one)),
+  );
   const normalMs = effects[0]?.type === "slow" ? (itemById(report.nodes, id)?.residenceMs.p99 ?? 0) : 0;
 
   function read(used: readonly Sibling[], from: Design): RepairedDesign {
     const needsGuard = (call: ResolvedEdge): boolean => {
       const own = used.filter((one) => one.call === call).map(({ other }) => other);
-      return own.some(isNew) || ((call.optional || own.length > 0) && !call.edge.settings?.["timeoutMs"]);
+      // A fallback that's set explicitly has the timeout that's set with it.
+      const isImplied = ({ edge }: ResolvedEdge): boolean => userSettings(edge)["condition"] !== "fallback";
+      return own.some(isNew) || ((call.optional || own.some(isImplied)) && !call.edge.settings?.["timeoutMs"]);
     };
     const guarded = normalMs > 0 ? calls.filter(needsGuard) : [];
     const guard = { timeoutMs: Math.ceil(timeoutFactor * normalMs), circuitBreaker: true };
