@@ -146,8 +146,11 @@ export function withUselessStores(design: Design, { effects }: PreparedCurveball
   const id = effects[0]?.target ?? "";
   const callers = edgesTo(design, id).map(({ source }) => source);
   if (callers.length === 0) return design;
+  const { kind = "" } = design.nodes.get(id) ?? {};
+  // A replica that its primary calls isn't empty.
+  const isSameKind = isStateful(design, id) && kind !== "read-replica";
   const nodes = [
-    { id: "empty", kind: (isStateful(design, id) && design.nodes.get(id)?.kind) || "object-storage" },
+    { id: "empty", kind: isSameKind ? kind : "object-storage" },
     { id: "unrelated", kind: "relational-database", name: "Billing DB" },
     { id: "billing-job", kind: "worker", name: "Billing job" },
   ];
