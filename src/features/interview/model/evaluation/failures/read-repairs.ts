@@ -156,6 +156,7 @@ function withCacheInFront(design: Design, { call, other }: Sibling): Design {
 
 /** A standby gets no normal traffic to be sized by, so it gets the failed component's size and connection settings. */
 function withStandby(design: Design, { call, other }: Sibling, drawn: Design): Design {
+  if (call.mode === "replication" && other.condition === "fallback") return design;
   // A primary waits for either of its synchronous replicas.
   if (call.mode === "replication") return withSettings(design, [call, other], { mode: "replication", quorum: 1 });
   const { node: original } = call.target;
