@@ -9,13 +9,13 @@ import {
   applicableEdges,
   edgeProgram,
   meanCalls,
-  type PlanContext,
   planCallsInOrder,
   scaleCalls,
   withFallbacks,
 } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies, isRoutedByJourney, routeToCopy } from "../resolve/copies.ts";
+import type { PlanContext } from "../resolve/plan-context.ts";
 import { branchOnMisses, drawCacheOutcome, sequenceOf } from "../resolve/program-steps.ts";
 import { operationOver } from "../resolve/read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";

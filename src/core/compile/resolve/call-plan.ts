@@ -6,7 +6,7 @@ import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./c
 import { type CallGroup, groupByOrder } from "./call-group.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { mergeCopies, routeToCopy } from "./copies.ts";
-import type { KeyRange } from "./partitions.ts";
+import type { PlanContext } from "./plan-context.ts";
 import {
   branchOnMisses,
   drawCacheOutcome,
@@ -16,43 +16,8 @@ import {
   inRoundTrips,
   sequenceOf,
 } from "./program-steps.ts";
-import type { CacheShare } from "./proxied-caches.ts";
 import { operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
-import type { ShardConnections } from "./shard-routes.ts";
-
-/** Registers the current journey's calls in the queueing model. */
-export interface CallLinker {
-  /**
-   * Returns the index of the model's call over an edge. `outcome` forces a cache hit or miss. `calls` is the number of
-   * calls in the round trip.
-   */
-  link(edge: ResolvedEdge, outcome: "hit" | "miss" | null, calls?: number, keys?: KeyRange): number;
-  /**
-   * Builds separate steps for keys that the target's failed instances affect and keys that they don't. Calls `step`
-   * once per key range, or just once if nothing has failed.
-   */
-  forEachKeyRange(edge: ResolvedEdge, step: (keys?: KeyRange) => Program): Program;
-  /** Returns the steps that make the call asynchronously. */
-  send(edge: ResolvedEdge, call: number): Program;
-}
-
-export interface PlanContext {
-  readonly journeyId: string;
-  readonly operation: "read" | "write";
-  readonly linker: CallLinker;
-  /** Whether a node has outgoing calls, such as a cache that serves its own misses. */
-  hasOutgoingCalls(node: ResolvedNode): boolean;
-  /** Whether the edge leads to a cache-aside cache, which the caller can skip. */
-  isBypassable(edge: ResolvedEdge): boolean;
-  cacheShares(edge: ResolvedEdge): readonly CacheShare[];
-  /** Whether the fallback's store lacks the data that this request reads. */
-  isEmptyFallback?(edge: ResolvedEdge): boolean;
-  /** The current node's edges, including those that it avoids in this scenario. */
-  readonly declaredEdges: readonly ResolvedEdge[];
-  /** The shards behind the current router. Null if it doesn't route by key. */
-  readonly shards: readonly ShardConnections[] | null;
-}
 
 /** Mean calls over an edge per request of one journey. Returns 0 if a per-journey `calls` object omits the journey. */
 export function meanCalls(edge: Pick<ResolvedEdge, "calls">, journeyId: string): number {
