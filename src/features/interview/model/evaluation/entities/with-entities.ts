@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { entityCopies } from "#src/core/compile/entities/entity-copies.ts";
 import { entityProblems } from "#src/core/compile/entities/entity-problems.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -8,6 +7,7 @@ import { withHolders } from "#src/core/design/entities/holders.ts";
 import { withUses } from "#src/core/design/entities/uses.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapJourneys } from "../../questions/map-design.ts";
 import { isMemoryEnough } from "../../questions/question-entities.ts";
 import { isIn, namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
@@ -46,10 +46,11 @@ export function findDualWrites(design: Design, placements: readonly Placement[])
     (node) => fillsAny(design, node, ["database", "search-index", "analytics-store"]) && !hasPurpose(design, node),
   );
   const durable = placements.filter(({ entity }) => entity.from === undefined && !isMemoryEnough(entity));
-  const compiled = unexplained.length < 2 ? null : compileDesign(withEntities(design, durable), catalog);
-  if (!compiled?.ok) return [];
-  const problems = [...compiled.value.resolved.design.entities.values()].flatMap((entity) =>
-    entityProblems(compiled.value, entity, entityCopies(compiled.value, entity)),
+  if (unexplained.length < 2) return [];
+  const compiled = evaluateVariant({ design: withEntities(design, durable), catalog })?.analysis.compiled;
+  if (compiled === undefined) return [];
+  const problems = [...compiled.resolved.design.entities.values()].flatMap((entity) =>
+    entityProblems(compiled, entity, entityCopies(compiled, entity)),
   );
   return problems.flatMap((problem): readonly Flaw[] => {
     if (problem.type !== "dual-write") return [];
