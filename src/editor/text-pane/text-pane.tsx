@@ -7,6 +7,7 @@ import { textPaneToggle } from "#src/editor/ui-store/text-pane-state.ts";
 import { useIsReadOnly, useIsRedacted, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { keepFocus } from "#src/editor/widgets/dom-events.ts";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { hideKeywords } from "./hide-keywords.ts";
 import { mountEditor } from "./mount-editor.ts";
 import { applyQuickFix, currentProblem } from "./problems.ts";
 import styles from "./text-pane.module.css";
@@ -23,7 +24,7 @@ export function TextPane({ engine }: { readonly engine: TextEngine }): ReactElem
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each proposal gets an editor of its own.
   const mount = useCallback(
     (host: HTMLDivElement) =>
-      mountEditor(host, session, engine, [
+      mountEditor(host, session, isRedacted ? hideKeywords(engine) : engine, [
         EditorState.readOnly.of(isReadOnly),
         hidesGuesses.of(isRedacted),
         EditorView.updateListener.of((next) => {
