@@ -13,7 +13,7 @@ import { evaluateConditions } from "./conditions.ts";
 const started = await startCurrentRecording("payment-on-ramp");
 
 test.each([
-  ["postgres", /a replica\. The diagram shows no replica for PostgreSQL$/],
+  ["postgres", /assuming .* a standby for PostgreSQL\. .* because the diagram replicates other data$/],
   ["postgres with a standby", /a replica$/],
 ])("names a database whose standby is only assumed: %s", (database, expected) => {
   const spec = specOf(started);

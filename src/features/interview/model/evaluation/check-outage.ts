@@ -12,8 +12,9 @@ import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
 import { formatPatterns, matchNodes, pathOf } from "./match-nodes.ts";
-import { categoryOf, isIn, namesOf, quoteJourney } from "./node-queries.ts";
+import { categoryOf, isIn, namesOf, nodesOf, quoteJourney } from "./node-queries.ts";
 import { describeOverload, findOverloadedNode, overloadFailure } from "./overloaded-nodes.ts";
+import { isDistributedDatabase } from "./roles/shared-roles.ts";
 import { hasAssumedStandby } from "./sketch/assume-settings.ts";
 
 const severityRank = { fine: 0, degraded: 1, lost: 2 } as const satisfies Readonly<Record<Verdict, number>>;
@@ -50,11 +51,9 @@ export function checkOutage(
     (item) => severityRank[item.verdict],
   );
   if (sketch !== null && matches.size > 0 && (worst === undefined || (extent === "one" && worst.verdict === "fine"))) {
-    const undrawn = (pathOf(analyzed, journey)?.nodes ?? []).filter((id) => hasAssumedStandby(design.nodes.get(id)));
-    const assumed = undrawn.length > 0 ? `. The diagram shows no replica for ${namesOf(design, undrawn)}` : "";
     const found =
       extent === "one"
-        ? `${name} survives an instance failure, assuming that each component has a spare or a replica${assumed}`
+        ? `${name} survives an instance failure, assuming ${describeAssumed(analyzed, journey)}`
         : `${name} doesn't depend on the ${formatPatterns(analyzed, parts)}`;
     const amount = extent === "one" ? { amount: 1 } : {};
     const outageEffects =
@@ -76,6 +75,17 @@ export function checkOutage(
     ...(!holds && { cause: `outage ${target}` }),
     ...(!holds && extent === "one" && scope !== "zone" && { advice: adviseRedundancy(analyzed, target) }),
   };
+}
+
+function describeAssumed(analyzed: AnalyzedDesign, journey: string): string {
+  const { design } = analyzed;
+  const undrawn = (pathOf(analyzed, journey)?.nodes ?? []).filter((id) => hasAssumedStandby(design.nodes.get(id)));
+  if (undrawn.length === 0) return "that each component has a spare or a replica";
+  const isRelational = nodesOf(design, undrawn).some(
+    (node) => node.kind === "relational-database" && !isDistributedDatabase(node, design),
+  );
+  const reason = isRelational ? ". A relational database gets one because the diagram replicates other data" : "";
+  return `spare instances and a standby for ${namesOf(design, undrawn)}${reason}`;
 }
 
 function adviseRedundancy({ design }: AnalyzedDesign, id: string): string {
