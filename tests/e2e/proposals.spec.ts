@@ -40,7 +40,7 @@ test("two proposals can be compared at 5× load, presented, exported, and one ac
     const shards = page.getByRole("textbox", { name: "Shards", exact: true });
     await shards.fill("12");
     await shards.press("Enter");
-    await expect(marks(page)).toHaveText([/^Changed/]);
+    await expect(marks(page)).toHaveText([/2 → 12 shards/]);
     await tabs(page).first().click();
     await expect(marks(page)).toHaveCount(0);
     await expect(shards).toHaveValue("2");
@@ -82,7 +82,7 @@ test("two proposals can be compared at 5× load, presented, exported, and one ac
     await expect(slide).toContainText(/Proposal: DynamoDB.*DynamoDB .*\d/, whenCompared);
     await page.keyboard.press("ArrowLeft");
     await expect(slide).toContainText(/Proposal: More shards.*Why: The team.*More shards .*\d/, whenCompared);
-    await expect(marks(page)).toHaveText([/^Changed/]);
+    await expect(marks(page)).toHaveText([/2 → 12 shards/]);
     await press(page, "Exit presentation");
   });
 

@@ -100,7 +100,7 @@ test("an unreadable version shows an error, and the others still compare with ex
   await page.keyboard.press("Shift+H");
   await expect(pane(page).getByText("Can't load this version")).toBeVisible();
   await version(page, /Oldest/).check();
-  await expect(pane(page).getByText("Removed: Link cache: cache, 3 × cache.m7g.large, 80% hit rate")).toBeVisible();
+  await expect(pane(page).getByText("Removed: Link cache (cache, 3 × cache.m7g.large, 80% hit rate)")).toBeVisible();
   await expect(pane(page).getByRole("row", { name: /^Max throughput / })).toContainText("(fails)");
   await pane(page)
     .getByRole("button", { name: /explain Max throughput, Before/ })

@@ -5,7 +5,7 @@ import { excludedComponents } from "#src/core/metrics/cost-text.ts";
 import { formatMaxThroughput, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { joinNonEmpty, maxOf, unique } from "#src/core/util/collections.ts";
-import { formatMultiple } from "#src/core/util/format.ts";
+import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits, maxCostDigits } from "#src/core/util/precision.ts";
@@ -15,7 +15,7 @@ import { changesTraffic, formatOfferedRate } from "./compared-load.ts";
 import { type Columns, comparisonRows } from "./comparison-rows.ts";
 import { summarizeLostGuarantees } from "./comparison-text.ts";
 import { findLostGuarantees } from "./guarantees/lost-guarantees.ts";
-import type { ComparedOption, EvaluatedOption, OptionComparison } from "./option-comparison.ts";
+import type { ComparedLoads, ComparedOption, EvaluatedOption, OptionComparison } from "./option-comparison.ts";
 import { priceChanges } from "./price-changes.ts";
 
 /** Compares a baseline with its options. Every report must be for the same multiple of peak load. */
@@ -25,9 +25,13 @@ export function compareOptions(evaluated: Columns, catalog: Catalog): OptionComp
   return {
     loadLabel: describeLoad(columns),
     baselineName: baseline.name,
+    baselineLoads: loadsOf(baseline),
+    costDigits: baseline.report?.cost.digits,
     options: options.map((option) => compareOption(baseline, option, catalog)),
     rows: comparisonRows(columns),
-    notes: [...describeTraffic(columns), ...describeOverloads(columns), ...describeUnpriced(columns)],
+    notes: [describePeak, describeTraffic, describeOverloads, describeUnpriced].flatMap((describe) =>
+      describe(columns),
+    ),
   };
 }
 
@@ -40,12 +44,17 @@ function compareOption(before: EvaluatedOption, after: EvaluatedOption, catalog:
     id,
     name,
     headline: { ...headline, detail },
+    loads: loadsOf(after),
     changes: priceChanges(changes, before, after),
     lostGuarantees,
     risks: compareRisks(before, after, catalog),
     skipped,
     note,
   };
+}
+
+function loadsOf({ report }: EvaluatedOption): ComparedLoads {
+  return report && { nodes: report.nodes, edges: report.edges };
 }
 
 /** Adds digits where rounding would hide a difference in max throughput, or contradict the prices of the changes. */
@@ -107,6 +116,12 @@ function describeLoad(columns: Columns): string {
 
 const namesOf = (columns: readonly EvaluatedOption[]): string => joinWithAnd(columns.map(({ name }) => `“${name}”`));
 
+function describePeak(columns: Columns): readonly string[] {
+  const [{ report }] = columns;
+  if (report === null || report.load === 1 || peakRateOf(report) === 0) return [];
+  return withOtherTraffic(columns).length > 0 ? [] : [`The peak load is ${formatRateOf(peakRateOf(report))}.`];
+}
+
 function describeTraffic(columns: Columns): readonly string[] {
   const changed = withOtherTraffic(columns);
   if (changed.length === 0 || columns.some(({ design }) => design.journeys.size === 0)) return [];
@@ -117,21 +132,28 @@ function describeTraffic(columns: Columns): readonly string[] {
 
 function describeOverloads(columns: Columns): readonly string[] {
   const isOverloaded = columns.some(({ report }) => report?.verdict.overloaded);
-  return isOverloaded ? ["Availability and outages assume that any overload is fixed."] : [];
+  const hasQuestions = columns.some(({ questions }) => questions?.size);
+  const subject = hasQuestions ? "Availability and outages assume" : "Availability assumes";
+  return isOverloaded ? [`${subject} that any overload is fixed.`] : [];
 }
 
-/** Names the components without a price that only some designs have, because they make a design look cheaper. */
+/** Names the components without a price. One that only some designs have makes them look cheaper. */
 function describeUnpriced(columns: Columns): readonly string[] {
   const unpriced = columns.flatMap(({ design, report, name }) =>
     report === null ? [] : { design, name, ids: excludedComponents(report.cost).unpriced },
   );
   const isShared = (id: string): boolean => unpriced.every(({ ids }) => ids.includes(id));
   return unique(
-    unpriced.flatMap(({ design, name, ids }) => {
-      const own = ids.filter((id) => !isShared(id));
-      return own.length === 0
-        ? []
-        : `The cost of “${name}” has no price for ${formatNameList(nodeNames(design, own))}.`;
+    unpriced.flatMap(({ design, name, ids }, index) => {
+      const shared = nodeNames(design, index === 0 ? ids.filter(isShared) : []);
+      const own = nodeNames(
+        design,
+        ids.filter((id) => !isShared(id)),
+      );
+      return [
+        shared.length > 0 && `The costs exclude ${formatNameList(shared)}.`,
+        own.length > 0 && `The cost of “${name}” has no price for ${formatNameList(own)}.`,
+      ].filter((note) => note !== false);
     }),
   );
 }

@@ -187,8 +187,8 @@ function describeOtherEffect(before: SolvedVersion, after: SolvedVersion): strin
     const to = readJourney(after.report, id, metric);
     if (id === null || from === null || to === null || from.text === to.text) continue;
     const verb = to.value > from.value ? "raises" : "lowers";
-    const name = metric === "latency" ? "p99" : metric;
-    return `${verb} the ${name} of ${journeyName(after.design, id)} to ${to.text}`;
+    const name = metric === "latency" ? "p99 latency" : metric;
+    return `${verb} ${name} to ${to.text} on “${journeyName(after.design, id)}”`;
   }
   return null;
 }

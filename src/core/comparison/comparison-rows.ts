@@ -1,5 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { excludedComponents } from "#src/core/metrics/cost-text.ts";
 import {
@@ -99,7 +100,7 @@ function throughputCell(design: Design, report: AnalysisReport): Reading {
     loadLimit.journey === null
       ? nodeName(design, bottleneckIdOf(report))
       : `${journeyName(design, loadLimit.journey)} SLO`;
-  const note = isUnscaled(report) ? `${limit}, without scaling` : limit;
+  const note = isUnscaled(report) ? `Set by ${limit}, without scaling` : `Set by ${limit}`;
   return { ...cell, note, status: statusOf(failsAtLoad(report)) };
 }
 
@@ -108,9 +109,11 @@ function bottleneckIdOf(report: AnalysisReport): string {
   return (cause === "saturation" ? bottleneckOf(report) : node) ?? "";
 }
 
-function overloadCell(_: Design, report: AnalysisReport): Reading {
-  const { length } = overloadedComponents(report);
-  return { text: formatCount(length), status: statusOf(length > 0), badness: length };
+function overloadCell(design: Design, report: AnalysisReport): Reading {
+  const names = nodeNames(design, overloadedComponents(report));
+  const { length } = names;
+  const note = length === 0 ? undefined : formatNameList(names, 2);
+  return { text: formatCount(length), note, status: statusOf(length > 0), badness: length };
 }
 
 function hasFailedRequests(report: AnalysisReport): boolean {

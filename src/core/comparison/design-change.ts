@@ -15,6 +15,8 @@ export interface DesignChange {
    */
   readonly description: string;
   readonly isSentence?: boolean;
+  /** Puts the description in parentheses. */
+  readonly isAside?: boolean;
   /** Prevents merging with other changes that have the same description. */
   readonly isStandalone?: boolean;
   /** The IDs of the affected components, connections, and notes. */
@@ -50,9 +52,10 @@ export function toChangeLines(changes: readonly DesignChange[]): readonly Change
   });
 }
 
-function formatChange({ description, isSentence = false }: DesignChange, subjects: readonly string[]): string {
+function formatChange({ description, isSentence, isAside }: DesignChange, subjects: readonly string[]): string {
   const names = summarizeNames(subjects);
   if (description === "") return names;
+  if (isAside) return `${names} (${description})`;
   if (!isSentence) return `${names}: ${description}`;
   return subjects.length === 1 ? `${names} ${description}` : `Each of ${names} ${description}`;
 }

@@ -68,7 +68,7 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     : current;
   const [added, resolved] = [
     risksNotIn(previous, current).filter((risk) => !isListedIn(before, risk)),
-    risksNotIn(remaining, previous).filter((risk) => !isListedIn(after, risk) && !stillRepeats(risk, before, after)),
+    risksNotIn(remaining, previous).filter((risk) => !isListedIn(after, risk) && !outlivesSwap(risk, before, after)),
   ];
   const remainderOf = (risk: Risk) =>
     openRisks(after.report.risks).find((other) => risksMissingFrom([risk], [other]).length === 0);
@@ -94,6 +94,16 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     masked: resolved.filter(isMasked),
     unchangedCount,
   };
+}
+
+function outlivesSwap(risk: Risk, before: EvaluatedState, after: EvaluatedState): boolean {
+  return stillRepeats(risk, before, after) || isStillShared(risk, before.design, after.design);
+}
+
+/** This rule checks only some types of store, but a store of another type is shared as long as its callers stay. */
+function isStillShared({ rule, at: [id = ""] }: Risk, before: Design, after: Design): boolean {
+  if (rule !== "structure.shared-database" || before.nodes.get(id)?.kind === after.nodes.get(id)?.kind) return false;
+  return [...before.edges.values()].every((edge) => edge.target !== id || after.edges.get(edge.id)?.target === id);
 }
 
 /** These rules assume that only a SQL write is unsafe to repeat, but the same write repeats in any type of store. */

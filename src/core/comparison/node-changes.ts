@@ -3,7 +3,7 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
-import { ascending, findById } from "#src/core/util/collections.ts";
+import { ascending, definedFields, findById } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -23,13 +23,21 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
       earlier,
       later,
       (previous, node) => describeNodeChanges(previous, node, compared),
-      (node, previous) => {
-        const machine = node.settings?.["machine"];
-        const isSwap = typeof machine === "string" && machine !== previous.settings?.["machine"];
-        return { subject: recordName(node), ...(isSwap && { markerText: machine }), elementIds: [node.id] };
-      },
+      (node, previous) => ({
+        subject: recordName(node),
+        ...definedFields({ markerText: describeSwap(previous, node) }),
+        elementIds: [node.id],
+      }),
     ),
   ];
+}
+
+/** A new product or machine changes many settings, so its name stands for them. */
+function describeSwap(previous: DesignNode, node: DesignNode): string | undefined {
+  const machine = node.settings?.["machine"];
+  const isNewMachine = typeof machine === "string" && machine !== previous.settings?.["machine"];
+  if (node.product !== undefined && node.product !== previous.product) return `now ${node.product}`;
+  return isNewMachine ? machine : undefined;
 }
 
 /** Describes a component that exists in only one of the designs. */
@@ -45,7 +53,11 @@ function describeAddedOrRemoved(
   const hitRatio = findById(report?.nodes, node.id)?.cache?.hitRatio ?? kind.hitRatio(node.settings ?? {}) ?? 0;
   if (changeType === "new" && kind.category === "cache" && hitRatio > 0)
     return { ...base, description: `serves ${formatFraction(hitRatio)} reads`, isSentence: true };
-  return { ...base, description: describeType(kind, nodeCaption(node, kind)) };
+  return {
+    ...base,
+    description: describeType(kind, nodeCaption(node, kind).replace("Auto-sized", "auto-sized")),
+    isAside: true,
+  };
 }
 
 const maxDenominator = 20;

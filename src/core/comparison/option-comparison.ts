@@ -1,4 +1,5 @@
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -15,17 +16,24 @@ export interface OptionComparison {
   /** The title of the first column: "At 40,000 req/s". */
   readonly loadLabel: string;
   readonly baselineName: string;
+  readonly baselineLoads: ComparedLoads;
+  /** The significant digits of every column's monthly cost. */
+  readonly costDigits: number | undefined;
   readonly options: readonly ComparedOption[];
   readonly rows: readonly ComparisonRow[];
   /** Caveats that a fair reading of the columns needs. */
   readonly notes: readonly string[];
 }
 
+/** The metrics that a diagram of a column shows. Null if the design has no results. */
+export type ComparedLoads = Pick<AnalysisReport, "nodes" | "edges"> | null;
+
 export interface ComparedOption {
   /** For a proposal, its ID. */
   readonly id: string;
   readonly name: string;
   readonly headline: ComparisonHeadline;
+  readonly loads: ComparedLoads;
   /** Their costs add up to the difference between the monthly costs. */
   readonly changes: readonly PricedChange[];
   readonly lostGuarantees: readonly LostGuarantee[];

@@ -6,6 +6,7 @@ import { includesProposalsSlice } from "#src/editor/shared/shared-design.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { readFromSvg } from "#src/io/embedded-design.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
+import { buildProposalDiagram } from "#src/io/report/report-diagram.ts";
 import { buildProposalReport } from "#src/io/report/sections/proposals.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { markdownOf } from "#tests/support/io/report.ts";
@@ -45,6 +46,11 @@ test("a report compares the shared proposals at the slider's load, whether or no
   const opened = await build();
   expect(opened.title).toMatch(/^Add cache \(proposal for /);
   expect(opened.text).toContain("### Grow");
+  const loads = (await compareForReport(session))?.[0]?.baselineLoads;
+  const diagramOf = (shown: typeof loads) =>
+    buildProposalDiagram({ design: session.getStored(), catalog }, null, shown ?? null);
+  expect(diagramOf(loads)?.svg).toContain("req/s");
+  expect(diagramOf(null)?.svg).not.toContain("req/s");
   const rateOf = (label = ""): number => Number(label.replace(/\D/g, ""));
   expect(rateOf(opened.loadLabel) / rateOf(atPeak.loadLabel)).toBe(5);
 

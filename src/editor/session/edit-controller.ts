@@ -107,6 +107,8 @@ export function createEditController(options: EditControllerOptions): EditContro
       ...next,
       ...viewState(state, next.design, nextSelection),
       whatIfEffects: pruneWhatIfEffects(next.design, state.whatIfEffects),
+      // The results of the design that was open would pass for this one's.
+      ...(isSwitch && { headline: null, report: null }),
       ...more,
     }));
     if (scope === "text" && fieldEdit !== null) {

@@ -1,6 +1,7 @@
 import { colorProperties } from "#src/core/appearance/palette.ts";
 import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
 import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import type { ComparedLoads } from "#src/core/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
@@ -63,15 +64,21 @@ function printAtLegibleSize(printer: DiagramPrinter): PrintedDiagram {
 export type SketchContext = Pick<ReportContext, "design" | "stored" | "catalog" | "logos">;
 
 /**
- * Draws a proposal with its changes marked, or the current design if `proposalId` is null, without metrics. Returns
- * null if there's nothing to draw or mark.
+ * Draws a proposal with its changes marked, or the current design if `proposalId` is null. Returns null if
+ * there's nothing to draw or mark.
  */
-export function buildProposalDiagram(context: SketchContext, proposalId: string | null): ReportDiagram | null {
+export function buildProposalDiagram(
+  context: SketchContext,
+  proposalId: string | null,
+  loads: ComparedLoads,
+): ReportDiagram | null {
   const { catalog, stored = context.design } = context;
   const { design, changes, caption: name = "Current design" } = proposalImage(stored, proposalId, catalog);
   if (changes?.markers.size === 0 || design.nodes.size === 0) return null;
   return {
-    ...printAtLegibleSize(new DiagramPrinter({ ...context, design }, null, { changes, isSketch: true })),
+    ...printAtLegibleSize(
+      new DiagramPrinter({ ...context, design }, loads, { changes, ...(loads === null && { isSketch: true }) }),
+    ),
     name,
     alt: changes === undefined ? name : `${name}. The diagram marks its changes.`,
     flowchart: writeMermaid(design, catalog, null) ?? "",

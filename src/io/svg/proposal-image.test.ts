@@ -18,7 +18,8 @@ const tagsIn = (svg: string): string[] =>
 
 test("labels the new, changed, and removed components, but not a moved one", () => {
   const svg = render(design, { changes });
-  expect(tagsIn(svg)).toEqual(["Changed", "New", "Removed"]);
+  expect(tagsIn(svg)).toEqual([expect.stringMatching(/^Changed|→ 7/), "New", "Removed"]);
+  expect(svg).toMatch(/data-change="changed".*?>[^<]*→ 7 instances</);
   expect(svg).toMatch(/line-through[^>]*>Legacy</);
 });
 

@@ -166,3 +166,17 @@ test("a replaced store loses guarantees, but a resized or cached one doesn't", (
   expect(cached?.lostGuarantees).toEqual([]);
   expect(cached?.changes.map(({ text }) => text)).toContain("API to Orders Postgres: now called only on cache miss");
 });
+
+test("a swap doesn't resolve a database that services still share", () => {
+  const design = sketchFrom("users writes 100/s -> gateway -> order service, cart service -> orders db");
+  expect(openAlone(design, 1).report.risks.map(({ rule }) => rule)).toContain("structure.shared-database");
+  const proposed = finishEdit(design, unwrap(swapProduct(design, { target: "orders-db", to: "DynamoDB" })));
+  const [option] = compare(unwrap(saveProposal(design, { id: "a", name: "A", proposed }))).options;
+  expect(JSON.stringify(option?.risks?.resolved)).not.toContain("share");
+});
+
+test("names the peak, the overloaded components, and what every cost excludes", () => {
+  const comparison = compare(sketchFrom(`${bookings}\nproposal "Grow" { admin api x3 }`), 2);
+  expect(comparison.notes.join(" ")).toMatch(/The peak load is 2,050\sreq.*The costs exclude .*Stripe/);
+  expect(cellsOf(comparison, "Overloaded components")[0]?.note).toContain("Bookings DB");
+});

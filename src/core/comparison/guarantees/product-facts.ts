@@ -83,7 +83,10 @@ const rows: readonly (readonly [RegExp, Facts])[] = [
       joins: [false, "Only the Enterprise edition supports joins."],
     },
   ],
-  [/^key-value-store\/(dynamodb.*)?\//, factsOfClass(stores["key-value"])],
+  [
+    /^key-value-store\/(dynamodb.*)?\//,
+    { ...factsOfClass(stores["key-value"]), joins: [false, "Related items need separate queries."] },
+  ],
   [/^key-value-store\/redis\//, { ...factsOfClass(stores.memory), sharding: null }],
   [
     /\/memorydb$/,

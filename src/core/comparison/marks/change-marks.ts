@@ -1,4 +1,4 @@
-import { cardScales, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { cardScales, hasMetricText, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { changeColors } from "#src/core/appearance/changed-edge.ts";
 import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
 import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
@@ -111,12 +111,13 @@ function tagSize(text: string, fontSize: number): Size {
   return { width: textWidth(text, fontSize, 600) + fontSize, height: 1.5 * fontSize };
 }
 
-/** Adds as much of what changed as fits, such as "Changed: 1 → 4 shards". */
+/** Adds as much of what changed as fits, such as "Changed: 1 → 4 shards". The values matter more than the label. */
 function fitTagText({ changeType, text }: ChangeMarker, fontSize: number, width: number): string {
   const label = changeLabels[changeType];
   if (changeType !== "changed") return label;
-  const phrases = text.split(", ");
-  const candidates = [`${label}: ${text}`, `${label}: ${phrases[0]}, …`];
+  const [first = "", ...rest] = text.split(", ");
+  const short = rest.length === 0 ? first : `${first}…`;
+  const candidates = [`${label}: ${text}`, text, short];
   return candidates.find((candidate) => tagSize(candidate, fontSize).width <= width) ?? label;
 }
 
@@ -126,8 +127,10 @@ function tagOfItem(item: MarkedItem, { level, decorationsOf }: MarkedScene): Tag
   const fontSize = tagFontSize(level);
   // A full card's status, such as "Overloaded", is at the top right.
   const isBelow = hasTag && level === "whole";
-  const stepWidth = hasStep && !isBelow ? 2.5 * fontSize : 0;
-  const text = fitTagText(item, fontSize, box.width - tagInset - stepWidth);
+  // Zoomed out, the text is so large that few changes fit unless the tag extends past the card's left edge.
+  const overhang = hasMetricText(level) ? 0 : 2.5 * fontSize;
+  const leftSpace = hasStep && !isBelow ? -2.5 * fontSize : overhang;
+  const text = fitTagText(item, fontSize, box.width - tagInset + leftSpace);
   const size = tagSize(text, fontSize);
   const position = isBelow
     ? { x: box.x + tagInset / 2, y: bottomOf(box) - 3 }

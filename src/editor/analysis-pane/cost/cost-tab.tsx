@@ -24,13 +24,14 @@ import { InlineField } from "../inline-field.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import { Tile, TileGrid } from "../tile.tsx";
+import { useComparedCost } from "../use-compared-cost.ts";
 import styles from "./cost.module.css";
 import { PriceForm } from "./price-form.tsx";
 
 /** Breaks down the monthly cost at the current load by component, journey, and resource. */
 export function CostTab() {
   const design = useDesign();
-  const report = useReport();
+  const report = useComparedCost(useReport());
   if (report === null || report.cost.lines.length === 0) {
     return (
       <EmptyState title={report === null ? "No results yet" : "No costs yet"}>

@@ -14,6 +14,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useHeadline, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { Tile, TileGrid } from "../tile.tsx";
+import { useComparedCost } from "../use-compared-cost.ts";
 import { describeMissingReport } from "./answer.tsx";
 
 /** Max throughput, p99 latency, availability, and cost. Each tile opens its formula or its section. */
@@ -45,7 +46,7 @@ function LatencyTile({ tile }: { readonly tile: Tiles["latency"] }) {
 
 function useTiles(likely: LikelyRanges | null): Tiles {
   const design = useDesign();
-  const headline = useHeadline();
+  const headline = useComparedCost(useHeadline());
   const reason = useSession(describeMissingReport);
   const journeyId = useSelectedRow();
   const live = useUi(playbackSlice, (state) => state.live);

@@ -98,15 +98,25 @@ test("a swap that's kept while a proposal is open starts from the current design
   await expectText(await find("list", "Guarantees lost"), /Orders Postgres loses SQL joins/);
 });
 
-test("hides the previous design's results until the opened proposal has its own", async () => {
-  const design = sketchFrom(`${shop}\nproposal "Add cache" { api -> redis }\nproposal "Grow" { api x9 }`);
-  const { session } = await renderEditor(design);
-  const details = (name: string) => screen.getByRole("heading", { name: `${name} in detail` }).nextElementSibling;
-  act(() => session.openProposal("grow"));
-  await find("heading", "Grow in detail");
-  await waitFor(() => expect(session.getState().headline).not.toBeNull());
-  await waitFor(() => expect(details("Grow")).toBeVisible());
-  act(() => session.openProposal("add-cache"));
-  expect(details("Add cache")).not.toBeVisible();
-  await waitFor(() => expect(details("Add cache")).toBeVisible());
+test("drops the previous design's results until the opened one has its own", async () => {
+  const { session } = await renderEditor(sketchFrom(`${shop}\nproposal "Grow" { api x9 }`));
+  for (const id of ["grow", null]) {
+    await waitFor(() => expect(session.getState().report).not.toBeNull());
+    act(() => session.openProposal(id));
+    expect(session.getState()).toMatchObject({ headline: null, report: null });
+  }
+  await waitFor(() => expect(session.getState().report).not.toBeNull());
+});
+
+test("the cost tile has the table's digits, and accepting names what another proposal also changes", async () => {
+  const blocks = ["Few", "More"].map((name, index) => `proposal "${name}" { api x${index + 3} }`);
+  const design = sketchFrom([shop, "api -> big redis x40", ...blocks].join("\n"));
+  const { session } = await renderEditor(design, { analyses: ["comparison"] });
+  act(() => session.openProposal("few"));
+  const costs = within(await find("row", /^Monthly cost/)).getAllByRole("cell");
+  const [cost = "no cost"] = /\$\d+(,\d+)*/.exec(costs[1]?.textContent ?? "") ?? [];
+  expect(session.getState().comparison.result?.value.costDigits).toBeGreaterThan(2);
+  await waitFor(() => expect(screen.getByLabelText("Key metrics")).toHaveTextContent(cost));
+  await press("Accept proposal");
+  expect(session.getState().notice?.text).toMatch(/“More” now includes its changes\. Check API,/);
 });

@@ -1,7 +1,8 @@
-import { type ReactElement, type ReactNode, useEffect, useState } from "react";
+import { type ReactElement, type ReactNode, useEffect } from "react";
 import { maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import { describeEffectOnOthers } from "#src/core/proposals/describe-effect-on-others.ts";
 import { acceptProposal, dismissSkippedChanges, setProposalNote } from "#src/core/proposals/proposal-commands.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
@@ -41,23 +42,10 @@ export function ProposalOverview({ id, children }: ProposalOverviewProps): React
         <Why proposal={proposal} />
       </section>
       <h3 className={styles["divider"]}>{isolateRtl(`${proposal.name} in detail`)}</h3>
-      <OwnResults key={id}>{children}</OwnResults>
+      <div key={id} className={styles["results"]}>
+        {children}
+      </div>
     </>
-  );
-}
-
-/** Until the proposal's first results arrive, the session still has those of the design that was open before. */
-function OwnResults({ children }: { readonly children: ReactNode }): ReactNode {
-  const session = useSessionCommands();
-  const [openedRevision] = useState(() => session.getState().modelRevision);
-  const isOutdated = useSession(
-    ({ headline, reportRevision, analysisFailure }) =>
-      headline !== null && analysisFailure === null && reportRevision < openedRevision,
-  );
-  return (
-    <div className={styles["results"]} style={{ visibility: isOutdated ? "hidden" : undefined }}>
-      {children}
-    </div>
   );
 }
 
@@ -171,8 +159,9 @@ function Actions({ proposal: { id, name } }: { readonly proposal: Proposal }): R
   function accept(): void {
     focusTab();
     const date = new Date().toISOString().slice(0, 10);
+    const effect = describeEffectOnOthers(session.getStored(), id);
     const error = session.runOnStored(`Accept ${name}`, acceptProposal, { id, date });
-    const text = `Accepted “${name}”. It's now the current design.`;
+    const text = `Accepted “${name}”. It's now the current design. ${effect}`.trimEnd();
     if (error === null) session.notify("info", text, { label: "Undo", run: session.undo });
     else session.notify("problem", error);
   }

@@ -30,7 +30,7 @@ test("a proposal's slide has its note and its result, and the last slide compare
   );
   await renderEditor(stored, { analyses: ["exportedComparison"], children });
   expect(screen.getByText("Reads repeat.")).toHaveTextContent("Why: Reads repeat.");
-  await screen.findByText(/Add cache.*\d/, { selector: "p" }, whenCompared);
+  const headline = await screen.findByText(/Add cache.*\d/, { selector: "p" }, whenCompared);
   const slide = within(screen.getByRole("region", { name: "Slide" }));
   const columns = await slide.findAllByRole("columnheader", {}, whenCompared);
   expect(columns.map(({ textContent }) => textContent)).toEqual([
@@ -39,5 +39,6 @@ test("a proposal's slide has its note and its result, and the last slide compare
     "Add cache",
     "Grow",
   ]);
+  expect(headline).toHaveTextContent(slide.getByText(/^Add cache.*\$/, { selector: "b" }).textContent);
   expect(slide.getByRole("row", { name: /^Monthly cost/ })).toHaveTextContent(/(\$\d.*){3}/);
 });

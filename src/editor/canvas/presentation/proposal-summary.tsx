@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import styles from "./present.module.css";
 import { useSlideComparison } from "./use-slide-comparison.ts";
@@ -24,9 +25,9 @@ export function ProposalSummary({ proposal: { id, note }, hasMetrics }: Proposal
 }
 
 function ProposalHeadline({ id }: { readonly id: string }): ReactNode {
-  const comparison = useSlideComparison(id);
+  const comparison = useSlideComparison();
   if (comparison === null) return null;
-  const headline = comparison?.options[0]?.headline;
+  const headline = findById(comparison?.options, id)?.headline;
   return (
     <p className={styles["headline"]}>
       {headline ? `${headline.summary}. ${headline.detail}` : "Comparing with the current design…"}

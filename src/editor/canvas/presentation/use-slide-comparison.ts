@@ -5,19 +5,20 @@ import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/us
 import { onResolved } from "#src/editor/widgets/schedule.ts";
 
 /**
- * Compares one proposal, or else those that the pane compares, at the slider's load.
+ * Returns the comparison that the pane shows. Its columns share their rounding, so a slide can't compare fewer.
  * @returns undefined while it runs, and null if it failed
  */
-export function useSlideComparison(proposalId?: string): OptionComparison | null | undefined {
+export function useSlideComparison(): OptionComparison | null | undefined {
   const session = useSessionCommands();
   const revision = useSession(({ modelRevision }) => modelRevision);
+  const openId = useSession(({ proposalId }) => proposalId);
   const load = useLoad();
   const [comparison, setComparison] = useState<OptionComparison | null>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the request reads the design and the load from the session.
   useEffect(() => {
     setComparison(undefined);
-    const request = requestComparison(session, proposalId === undefined ? undefined : [proposalId]).catch(() => null);
+    const request = requestComparison(session).catch(() => null);
     return onResolved(request, setComparison);
-  }, [session, proposalId, revision, load]);
+  }, [session, openId, revision, load]);
   return comparison;
 }

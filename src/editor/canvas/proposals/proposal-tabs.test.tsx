@@ -38,6 +38,7 @@ test("opens, duplicates, renames, deletes, and adds proposals", async () => {
   await click("button", "Proposal options");
   await click("menuitem", "Delete proposal");
   expect(tabNames()).toEqual(["Current*", "Add cache", "Do nothing"]);
+  expect(session.getState().notice).toMatchObject({ text: "Deleted “Bigger cache”.", action: { label: "Undo" } });
   await pressUndo();
   expect(tabNames()).toHaveLength(4);
 

@@ -134,8 +134,10 @@ function proposalActions(session: Session, proposals: readonly Proposal[]): read
     edit("duplicate-proposal", "Duplicate proposal", ({ name, note }) => {
       if (session.keepAsProposal(name, session.getDesign(), note)) startRenaming(session);
     }),
-    edit("delete-proposal", "Delete proposal", ({ id }) => {
-      session.runOnStored("Delete proposal", removeProposal, { id });
+    edit("delete-proposal", "Delete proposal", ({ id, name }) => {
+      const problem = session.runOnStored("Delete proposal", removeProposal, { id });
+      if (problem === null) session.notify("info", `Deleted “${name}”.`, { label: "Undo", run: session.undo });
+      else session.notify("problem", problem);
       focusOpenTab();
     }),
   ];

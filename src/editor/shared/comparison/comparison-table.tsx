@@ -26,7 +26,10 @@ export function ComparisonTable({ comparison, option, explains, onExplain }: Com
   const { loadLabel, baselineName, options, rows, notes } = comparison;
   const columns = [{ id: "", name: baselineName }, ...options];
   const highlighted = option && options.indexOf(option) + 1;
-  const secondaryCount = rows.filter(({ isSecondary }) => isSecondary).length;
+  const secondaryRows = rows.filter(({ isSecondary }) => isSecondary);
+  const secondaryCount = secondaryRows.length;
+  // More rows go last, so that they don't push the cost out of view.
+  const orderedRows = [...rows.filter(({ isSecondary }) => !isSecondary), ...secondaryRows];
 
   function renderCell({ label, subject, cells }: ComparisonRow, column: number): ReactElement {
     const { text = "", note, status, change, metric } = cells[column] ?? {};
@@ -51,7 +54,7 @@ export function ComparisonTable({ comparison, option, explains, onExplain }: Com
   }
 
   return (
-    <div className={styles["section"]}>
+    <div className={styles["section"]} data-colour="green">
       {/* biome-ignore lint/a11y/useSemanticElements lint/a11y/noNoninteractiveTabindex: it scrolls in a narrow pane. */}
       <div className={styles["frame"]} role="group" aria-label="Comparison" tabIndex={0}>
         <table className={styles["table"]} aria-label="Comparison" data-columns={columns.length}>
@@ -71,7 +74,7 @@ export function ComparisonTable({ comparison, option, explains, onExplain }: Com
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, index) => (
+            {orderedRows.map((row, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: two journeys or questions can have the same name.
               <tr key={index} hidden={row.isSecondary && !showsAll}>
                 <th scope="row">

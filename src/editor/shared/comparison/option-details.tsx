@@ -92,7 +92,7 @@ function RiskList({ risks, hasReasons }: { readonly risks: RiskChanges; readonly
   const isUnchanged = resolved.length + changed.length + added.length === 0;
   const masked = describeMaskedRisks(risks);
   return (
-    <div className={styles["section"]}>
+    <div className={styles["section"]} data-colour="green">
       <h4>Risks</h4>
       {/* Each group has its own limit, so that many resolved risks can't hide a new one. */}
       <ShortList label={riskListTitles.resolved} maxCount={4}>

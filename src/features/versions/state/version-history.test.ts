@@ -131,7 +131,7 @@ describe("version history", () => {
     expect(stateOf(versions).versions?.map(({ changes }) => changes)).toEqual([null, null, null, null]);
     await versions.loadChanges(1);
     expect(stateOf(versions).versions?.map(({ changes }) => changes?.map(({ text }) => text))).toEqual([
-      ["a and b: service, 1 instance"],
+      ["a and b (service, 1 instance)"],
       undefined,
       undefined,
       undefined,

@@ -1,4 +1,4 @@
-import { type ComparedOption, maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
+import { type ComparedLoads, type ComparedOption, maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import {
   type Block,
@@ -14,7 +14,7 @@ import {
 } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 import { buildProposalDiagram, type SketchContext } from "../report-diagram.ts";
-import { comparisonTable, optionBlocks } from "../tables/comparison-tables.ts";
+import { comparisonTable, describeOmittedRows, optionBlocks } from "../tables/comparison-tables.ts";
 
 type ProposalContext = SketchContext & Pick<ReportContext, "comparisons" | "writtenOn">;
 
@@ -70,16 +70,17 @@ function comparedBlocks(context: ProposalContext, { level, drawnId, notes = [] }
     const names = [...stored.proposals.values()].map(({ name }) => name);
     return text(`Not compared yet: ${names.join("; ")}.`);
   }
-  const diagramOf = (id: string | null) => (id === drawnId ? null : buildProposalDiagram(context, id));
-  const current = diagramOf(null);
+  const diagramOf = (id: string | null, loads: ComparedLoads) =>
+    id === drawnId ? null : buildProposalDiagram(context, id, loads);
+  const current = diagramOf(null, comparisons[0]?.baselineLoads ?? null);
   // A diagram on a page of its own has a title.
   const currentTitle = current?.page === undefined ? [heading(level, "Current design")] : [];
   const currentBlocks: Blocks = current === null ? [] : [...currentTitle, { type: "pictures", items: [current] }];
   return comparisons.flatMap((comparison, index) => [
     ...comparisonTable(comparison),
-    ...caption(...comparison.notes, ...notes),
+    ...caption(...comparison.notes, describeOmittedRows(comparison), ...notes),
     ...(index === 0 ? currentBlocks : []),
-    ...comparison.options.flatMap((option) => proposalBlocks(option, diagramOf(option.id), level)),
+    ...comparison.options.flatMap((option) => proposalBlocks(option, diagramOf(option.id, option.loads), level)),
   ]);
 }
 

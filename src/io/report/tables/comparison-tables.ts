@@ -13,6 +13,7 @@ import type {
   OptionComparison,
   RiskSummary,
 } from "#src/core/comparison/option-comparison.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, caption, heading, list, type RichCell, slugify, strong, table, text } from "../document.ts";
 
 interface BlockOptions {
@@ -27,7 +28,7 @@ export function comparisonBlocks(comparison: OptionComparison, { level = 3, opti
   const options = comparison.options.filter(({ id }) => id === (optionId ?? id));
   return [
     ...comparisonTable(comparison),
-    ...caption(...comparison.notes),
+    ...caption(...comparison.notes, describeOmittedRows(comparison)),
     ...options.flatMap((option) => [
       heading(level, option.name, slugify(`option ${option.id}`)),
       ...optionBlocks(option),
@@ -59,6 +60,11 @@ export function comparisonTable(
     .map(({ label, subject, cells }) => [withNote({ text: label }, subject), ...cells.map(toCell)]);
   const head = [loadLabel, baselineName, ...options.map(({ name }) => name)];
   return table(head, body).map((block) => ({ ...block, label: "Comparison", isUnbroken: true }));
+}
+
+export function describeOmittedRows({ rows }: OptionComparison): string {
+  const count = rows.filter(({ isSecondary }) => isSecondary).length;
+  return count === 0 ? "" : `The table omits ${formatQuantity(count, "row")} for other journeys that differ.`;
 }
 
 const withNote = (cell: RichCell, note: string | undefined): RichCell =>
