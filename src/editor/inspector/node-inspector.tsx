@@ -10,6 +10,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { excluding } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { LeadFixes } from "#src/editor/shared/risks/lead-fixes.tsx";
 import { useLoad, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -75,6 +76,7 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       >
         <CapacityInputs design={design} node={analyzed} kind={kind} form={form} names={excluding(names, replaced)} />
       </div>
+      <SizedCount node={analyzed} kind={kind} />
       <NodeTargets node={node} />
       <ProductInputs node={analyzed} kind={kind} names={names} />
       <AllSettings node={node} form={form} shown={[...names, ...replaced]} hasCost={!kind.isContainer} />
@@ -91,6 +93,18 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       <NodeIdentity design={design} node={node} kind={kind} />
       <EmptyGroups />
     </InspectorFrame>
+  );
+}
+
+/** Shows the instance count that an interview's results use, if it's higher than the input. */
+function SizedCount({ node, kind }: Pick<NodeProps, "node" | "kind">): JSX.Element | null {
+  const used = useSession(({ sizedDesign }) => sizedDesign?.nodes.get(node.id)?.settings?.["instances"]);
+  const entered = kind.serving(node.settings)?.instances;
+  if (typeof used !== "number" || entered === undefined || used <= entered) return null;
+  return (
+    <p className={styles["notice"]}>
+      The interview assumes {formatCount(used)} instances at normal peak load. Enter more than that to add headroom.
+    </p>
   );
 }
 

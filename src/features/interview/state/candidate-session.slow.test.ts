@@ -277,9 +277,10 @@ test("a fix waits for confirmed routes, and revealed metrics use the sized desig
   await answerUntil("forecast on-tv");
   add({ type: "answered", asked: "forecast on-tv", value: null });
   await seconds(100);
-  expect(state().sizedDesign).toBeNull();
-  add({ type: "figures", shown: true });
+  // The inspector shows the counts that the failure uses, although the metrics stay hidden.
+  expect(state().redaction).toEqual([]);
   expect(state().sizedDesign?.nodes.get("api")?.settings?.["instances"]).toBeGreaterThan(20);
+  add({ type: "figures", shown: true });
   // The candidate never asked for the SLOs, so the metrics must not disclose them.
   expect(state().sizedDesign?.journeys.get("redirect")?.latencyTargets).toBeUndefined();
 
@@ -287,9 +288,9 @@ test("a fix waits for confirmed routes, and revealed metrics use the sized desig
   draw("api x400 -> memcached x40\nredis x40");
   session.run("Add", joinRoute, { journeyId: "redirect", edgeId: "api-to-memcached" });
   await seconds(1);
-  expect(recovery()).toBe("not recovered");
+  expect(recovery()).toBe("not fixed");
   await confirm();
-  expect(recovery()).toMatch(/^recovered after 1 min 4\d s$/);
+  expect(recovery()).toMatch(/^diagram fixed in 1 min 4\d s$/);
 });
 
 test("a fix counts if the failure ends while the fix is being checked", async () => {

@@ -24,7 +24,8 @@ export function startCanvasSync(session: Session, log: InterviewLog, evaluator: 
     const sizedDesign = evaluator.store.getState().evaluation?.sizedDesign;
     if (round.showsMetrics || isOver) session.setRedaction(null, sizedDesign);
     else if (isMeasured) session.setRedaction([...design.nodes.keys()], sizedDesign);
-    else session.setRedaction([]);
+    // The inspector shows the instance counts that a failure's result uses.
+    else session.setRedaction([], thrown === null ? null : sizedDesign);
     const effects = isMeasured ? pruneWhatIfEffects(design, thrown.effects) : [];
     if (sameJson(effects, activeEffects)) return;
     activeEffects = effects;

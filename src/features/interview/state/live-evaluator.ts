@@ -4,7 +4,11 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { findOpenGap } from "#src/features/interview/model/conversation/script.ts";
-import { confirmationsOf, countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
+import {
+  confirmationsOf,
+  countConfirmations,
+  repairsOf,
+} from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation, EvaluationRequest } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { specOf } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
@@ -93,6 +97,7 @@ export function startInterviewEvaluator(session: Session, log: InterviewLog, eng
       question: recording.question,
       spec,
       confirmations: confirmationsOf(recording, design, round),
+      repairs: repairsOf(recording, design),
       activeCurveball: thrown === null ? undefined : { ...thrown, spec: currentSpec(spec, round) },
     };
   }
@@ -123,5 +128,11 @@ export function evaluationRequest(log: InterviewLog, current?: Design): Evaluati
   const { recording, round } = log.store.getState();
   const design = withoutImages(current ?? lastDesign(recording));
   const confirmations = confirmationsOf(recording, design, round);
-  return { design, question: recording.question, spec: specOf(recording), confirmations };
+  return {
+    design,
+    question: recording.question,
+    spec: specOf(recording),
+    confirmations,
+    repairs: repairsOf(recording, design),
+  };
 }

@@ -2,10 +2,12 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import type { JourneyImpact } from "../evaluation/failures/assess-impact.ts";
+import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
 import { hasOwnStandby } from "../evaluation/failures/find-targets.ts";
 import { isWaitedFor } from "../evaluation/is-waited-for.ts";
 import { isIn } from "../evaluation/node-queries.ts";
@@ -37,7 +39,7 @@ export function describeGivens(
   const slo = itemById(report.journeys, journey)?.targets.at(-1);
   const normal = itemById(report.nodes, busiest?.node);
   const givens: string[] = [];
-  if (type === "traffic") givens.push("Nothing is resized for you.");
+  if (type === "traffic") givens.push("Components are sized for normal peak load, and only autoscaling adds more.");
   if (type === "slow" && slo && isWaitedFor(analyzed, target))
     givens.push(
       `Its p99 is normally ${formatDurationMs(residenceMs?.p99)}, and the journey's SLO is ${formatDurationMs(slo.ms)}.`,
@@ -45,6 +47,8 @@ export function describeGivens(
   if (!busiest || !normal) return givens.join(" ");
   const name = nodeName(design, normal.id);
   const spare = Math.max(0, (normal.capacityPerSecond ?? 0) - normal.demandPerSecond);
+  const instances = Number(design.nodes.get(normal.id)?.settings?.["instances"]);
+  const size = instances > 1 ? ` on ${formatCount(instances)} instances` : "";
   if (isOverloaded(normal)) givens.push(`${name} is already overloaded.`);
   else if (cache?.readsPerSecond && normal.id !== target)
     givens.push(
@@ -52,6 +56,6 @@ export function describeGivens(
     );
   // A third party's capacity is only assumed, so it matters only if it runs out.
   else if (!isIn(design, normal.id, "external") || saturates(busiest.utilization))
-    givens.push(`${name} normally runs at ${formatUtilization(normal.demandUtilization)} utilization.`);
-  return givens.join(" ");
+    givens.push(`${name} normally runs at ${formatUtilization(normal.demandUtilization)} utilization${size}.`);
+  return joinNonEmpty([...givens, describeResizing(analyzed, [normal.id])], " ");
 }

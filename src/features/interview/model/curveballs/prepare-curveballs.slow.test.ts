@@ -23,7 +23,7 @@ const idsOf = (some: readonly PreparedCurveball[]) => some.map(({ curveball }) =
 test.each([
   ["lock-down", "stalls", /^Now Driver lock goes down\. What happens to Request a ride, as you drew it\?$/],
   ["slow-maps", "slow", /SLO is 1\ss\. What happens to Get a fare estimate/],
-  ["storm", "fails", /Nothing is resized for you\. \w+ service normally runs at \d+%/],
+  ["storm", "fails", /only autoscaling adds more\. \w+ service normally runs at \d+% utilization on \d+ instances/],
 ])("%s: the prediction is %s, and the check fails for the same reason", (id, outcome, asks) => {
   const event = eventOf(id);
   const { holds, found } = recoveryOf(request, event);

@@ -8,7 +8,7 @@ import { eventsOf, type InterviewEvent } from "../round/events.ts";
 import { analyzeRequest } from "./analyze-request.ts";
 import { readingOf } from "./analyzed-design.ts";
 import { conditionsOf, type EvaluatedCondition, evaluateCondition } from "./conditions.ts";
-import { confirmationsOf } from "./confirmations.ts";
+import { confirmationsOf, repairsOf } from "./confirmations.ts";
 import { evaluationHeadline } from "./evaluate-design.ts";
 import { findUnconnectedJourney } from "./evaluate-test.ts";
 import { isJourneyConnected } from "./node-queries.ts";
@@ -60,8 +60,9 @@ export function analyzeRecording(
   const { question } = recording;
   // Earlier versions use the final confirmations, because the candidate confirms a path after drawing it.
   const confirmations = confirmationsOf(recording, lastDesign(recording));
+  const repairs = repairsOf(recording, lastDesign(recording));
   const analyzeAt = (atMs: number) =>
-    analyzeRequest({ design: withoutImages(designAt(atMs)), question, spec, confirmations });
+    analyzeRequest({ design: withoutImages(designAt(atMs)), question, spec, confirmations, repairs });
   const last = analyzeAt(Number.POSITIVE_INFINITY);
   // Surviving a failure can take components or capacity, so an incident's constraints end at the first one.
   const [failure] = eventsOf(recording.events, "curve-ball");

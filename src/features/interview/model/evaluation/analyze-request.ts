@@ -4,11 +4,13 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { once } from "#src/core/util/once.ts";
 import { withJourneyKeywords } from "../questions/journey-keywords.ts";
 import type { Question } from "../questions/question.ts";
+import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { type AnalyzedDesign, analyzeForEvaluation, type SketchFacts } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
 import { placeEntities } from "./entities/place-entities.ts";
 import { storeMatch } from "./entities/store-match.ts";
 import { findDualWrites, withFallbackData } from "./entities/with-entities.ts";
+import { readRepairs } from "./failures/read-repairs.ts";
 import { matchRoles, withThirdParties } from "./roles/match-roles.ts";
 import { applyFacts } from "./sketch/apply-facts.ts";
 import { assumeBest, assumeSettings } from "./sketch/assume-settings.ts";
@@ -26,15 +28,36 @@ export interface AnalysisRequest {
   readonly spec: Design;
   /** If absent, inferred paths count as confirmed. */
   readonly confirmations?: Confirmations | undefined;
+  /** The past failures that the design survived, oldest first. */
+  readonly repairs?: readonly TargetedCurveball[];
+}
+
+/** Analyzes a design. A sketch keeps the fallbacks and replicas that were accepted as repairs of past failures. */
+export function analyzeRequest(
+  request: AnalysisRequest,
+  effects: readonly ScenarioEffect[] = [],
+): AnalyzedDesign | null {
+  const { repairs = [] } = request;
+  if (repairs.length === 0 || request.question.roles === undefined) return analyzeDiagram(request, effects);
+  const repaired = repairs.reduce(withRepair, analyzeDiagram(request, []));
+  if (repaired === null || effects.length === 0) return repaired;
+  return analyzeForEvaluation(repaired.design, repaired.requiredJourneys, effects, repaired.sketch);
+}
+
+function withRepair(analyzed: AnalyzedDesign | null, failure: TargetedCurveball): AnalyzedDesign | null {
+  if (analyzed === null) return null;
+  const { design } = readRepairs(analyzed, failure, true);
+  if (design === analyzed.design) return analyzed;
+  return analyzeForEvaluation(design, analyzed.requiredJourneys, [], analyzed.sketch);
 }
 
 /**
  * Analyzes a design at the question's load: as a sketch if the question has roles, and otherwise as drawn. A sketch is
  * sized without `effects`, so a surge or an outage meets the capacity that normal peak load needs.
  */
-export function analyzeRequest(
+function analyzeDiagram(
   { design: drawn, question, spec, confirmations }: AnalysisRequest,
-  effects: readonly ScenarioEffect[] = [],
+  effects: readonly ScenarioEffect[],
 ): AnalyzedDesign | null {
   const { roles } = question;
   const journeyIds = [...spec.journeys.keys()];

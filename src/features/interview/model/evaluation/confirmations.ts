@@ -8,9 +8,10 @@ import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey
 import { findById, isSubset } from "#src/core/util/collections.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
-import { lastDesign } from "../recording/replay.ts";
+import { designAfter, lastDesign } from "../recording/replay.ts";
 import type { EventOf, InterviewEventData } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
+import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { type Placement, placeEntities, possibleHolders } from "./entities/place-entities.ts";
 import { isHandler } from "./node-queries.ts";
 import { candidatesForRole, withThirdParties } from "./roles/match-roles.ts";
@@ -132,6 +133,21 @@ export function confirmationsOf(
     roles: Object.fromEntries(roles),
     rates: [...round.rates.values()],
   };
+}
+
+/** Returns the past failures that the design survived. A component that was drawn after one isn't part of its repair. */
+export function repairsOf({ start, events }: Recording, design: Design): readonly TargetedCurveball[] {
+  const round = roundOf(events);
+  return [...round.curveballs.values()].flatMap(({ curveball, effects, recoveredAtMs, endedAtMs }) => {
+    const endMs = endedAtMs ?? round.endedAtMs;
+    if (recoveredAtMs === null || endMs === null || !curveball.journey || !curveball.among) return [];
+    const { nodes } = designAfter(
+      start,
+      events.filter(({ atMs }) => atMs <= Math.max(endMs, recoveredAtMs)),
+    );
+    const later = [...design.nodes.keys()].filter((id) => !nodes.has(id));
+    return { curveball: { ...curveball, among: [...curveball.among, ...later] }, effects };
+  });
 }
 
 /** Returns where the question's entities live. An entity is listed once the diagram has a store that could hold it. */

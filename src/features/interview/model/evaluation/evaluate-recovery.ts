@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { excluding, joinNonEmpty } from "#src/core/util/collections.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
@@ -11,9 +11,10 @@ import { evaluateCondition } from "./conditions.ts";
 import { findLostResult } from "./entities/check-entity.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
 import { assessImpact, type JourneyImpact, type Load, solveFailure } from "./failures/assess-impact.ts";
-import { findTargets, isStateful, pathsOf, targetsOf } from "./failures/find-targets.ts";
-import { isIn, isJourneyConnected } from "./node-queries.ts";
+import { addedSince, findTargets, isStateful, nodesOn, pathsOf, targetsOf } from "./failures/find-targets.ts";
+import { categoryOf, isIn, isJourneyConnected, namesOf } from "./node-queries.ts";
 import { overloadFailure } from "./overloaded-nodes.ts";
+import type { JourneyPath } from "./sketch-reading.ts";
 
 export interface ActiveCurveball extends TargetedCurveball {
   /** The interview question's required traffic and SLOs, as changed by this and earlier curveballs. */
@@ -53,7 +54,25 @@ export function evaluateRecovery(
   // A queue hides a provider's failure, but the journey still needs its result.
   const lost = holds ? findLostResult(analyzed) : null;
   if (lost?.at.some((node) => targetsOf(effects).includes(node))) return { ...lost, ...shown };
-  return { holds, found, advice: listFixes(analyzed, { curveball, effects }, impact), ...shown };
+  const failure = { curveball, effects };
+  const reason = holds || found.includes("can't take over") ? null : explainAddition(analyzed.design, failure, path);
+  return { holds, found: joinNonEmpty([found, reason], ". "), advice: listFixes(analyzed, failure, impact), ...shown };
+}
+
+/** Says why the newest component that the journey doesn't use is no repair. */
+function explainAddition(design: Design, { curveball, effects }: TargetedCurveball, path: JourneyPath): string | null {
+  const [failed = ""] = targetsOf(effects);
+  const callersOf = (id: string): readonly string[] => edgesTo(design, id).map(({ source }) => source);
+  const callers = callersOf(failed).filter((id) => nodesOn(path).includes(id));
+  const added = excluding(addedSince(design, curveball), nodesOn(path));
+  // A replica, or a dependency of another addition, isn't meant to be called directly.
+  const id = added.findLast((one) => !callersOf(one).some((caller) => caller === failed || added.includes(caller)));
+  if (id === undefined || callers.length === 0) return null;
+  const lead = `${nodeName(design, id)} can't take over, because`;
+  const unconnected = excluding(callers, callersOf(id));
+  if (unconnected.length > 0) return `${lead} it gets no requests from ${namesOf(design, unconnected)}`;
+  const category = categoryOf(design.nodes.get(failed)) ?? "";
+  return isIn(design, id, category, "cache", "broker") ? null : `${lead} it's another type of component`;
 }
 
 const degradations = {
@@ -75,9 +94,12 @@ function listFixes(analyzed: AnalyzedDesign, failure: TargetedCurveball, impact:
   if (outcomes[0] === "loses-data" && isIn(design, id, "store"))
     return `An async replica lacks the latest writes. Type “${name} with a standby” to replicate them synchronously.`;
   const canFailOver = isStateful(design, id) && effects.every(({ type }) => type === "down" || type === "cold");
+  const backup = isIn(design, id, "external")
+    ? `Connect the caller of ${name} to a second provider.`
+    : `This hits every instance of ${name}. Draw “Backup ${name}” with the same connections in and out.`;
   const standby = isStateful(design, id)
     ? `Connect ${name} to a second one, so that it has the data, and connect the caller to that one too.`
-    : `This hits every instance of ${name}. Draw “Backup ${name}” with the same connections in and out.`;
+    : backup;
   const replica = canFailOver && `Or type “${name} with a replica”.`;
   return joinNonEmpty([standby, replica, curveball.accepts && degradations[curveball.accepts], scaling], " ");
 }

@@ -26,7 +26,8 @@ import { renderSvg } from "#src/io/svg/render-svg.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, analyzeForEvaluation } from "../evaluation/analyzed-design.ts";
-import { confirmationsOf } from "../evaluation/confirmations.ts";
+import { confirmationsOf, repairsOf } from "../evaluation/confirmations.ts";
+import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay } from "../recording/replay.ts";
@@ -72,9 +73,10 @@ export function buildInterviewReport({
   const candidateName = people.find(({ role }) => role === "candidate")?.name ?? "";
   const length = `${minuteOf(endMs)} of ${recording.minutes} minutes`;
   const confirmations = confirmationsOf(recording, designAt(endMs), round);
+  const repairs = repairsOf(recording, designAt(endMs));
   const analyze = (atMs: number, effects: readonly ScenarioEffect[] = []) => {
     const spec = currentSpec(specOf(recording), roundOf(events.filter((event) => event.atMs <= atMs)));
-    return analyzeRequest({ design: designAt(atMs), question, spec, confirmations }, effects);
+    return analyzeRequest({ design: designAt(atMs), question, spec, confirmations, repairs }, effects);
   };
   // A sketch is shown as it was evaluated, with its components sized, so that its metrics agree with the results.
   const render: RenderDiagram = (atMs, name, effects) => {
@@ -87,7 +89,8 @@ export function buildInterviewReport({
       logos,
     );
   };
-  const openRisks = topFindings(analyze(endMs)?.report.risks ?? []);
+  const final = analyze(endMs);
+  const openRisks = topFindings(final?.report.risks ?? []);
   return {
     title,
     writtenOn,
@@ -98,6 +101,7 @@ export function buildInterviewReport({
       ...summaryBlocks(summary),
       heading(2, "Final design"),
       ...text(analysis.headline),
+      ...text(final === null ? "" : describeResizing(final, final.design.nodes.keys())),
       ...text(describeRequirementChanges(round)),
       { type: "pictures", items: [render(endMs, "Final design")] },
       ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),

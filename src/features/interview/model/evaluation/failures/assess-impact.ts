@@ -4,7 +4,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { type Impact, impacts } from "../../questions/curveball-schema.ts";
@@ -12,6 +12,8 @@ import type { Question } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
+import { describePolling } from "./client-access.ts";
+import { describeResizing } from "./describe-resizing.ts";
 import { nodesOn, toWhatIfEffects } from "./find-targets.ts";
 import { type Finding, listFindings, type SolvedFailure } from "./list-findings.ts";
 import { readRepairs } from "./read-repairs.ts";
@@ -51,13 +53,20 @@ export function solveFailure(analyzed: AnalyzedDesign, failure: TargetedCurvebal
   const premise = asIfFixedNote(repaired.design, overloadedIds(analyzed.report.nodes));
   const managed = effects.length === 0 ? "A managed service hides the loss of one instance." : "";
   const notes = [...repaired.notes, managed, premise].filter((note) => note !== "");
-  return consequence && { ...repaired, notes, curveball: failure.curveball, effects, consequence };
+  return consequence && { ...repaired, analyzed, notes, curveball: failure.curveball, effects, consequence };
 }
 
 /** Reads one journey's part of the result. The prediction, the pass check, and the canvas all show it. */
 export function assessImpact(solved: SolvedFailure, path: JourneyPath, question: Question): JourneyImpact {
-  const { consequence, notes } = solved;
-  const findings = listFindings(solved, path, question.paths?.[path.journey]?.isDurable === true);
+  const { analyzed, curveball, consequence, notes } = solved;
+  const polling = describePolling(analyzed, solved, path.journey);
+  // Clients that poll don't need the pushed updates.
+  const tolerated = polling === null ? curveball : { ...curveball, accepts: "skip" as const };
+  const findings = listFindings(
+    { ...solved, curveball: tolerated },
+    path,
+    question.paths?.[path.journey]?.isDurable === true,
+  );
   const severityOf = ({ impact }: Finding): number => impacts.indexOf(impact);
   const worst = maxBy(findings, severityOf)?.impact ?? "nothing";
   const others = findings.flatMap(({ impact, alsoTrue }) => (alsoTrue ? [impact, alsoTrue] : impact));
@@ -65,12 +74,14 @@ export function assessImpact(solved: SolvedFailure, path: JourneyPath, question:
     ...consequence.moreLoaded.map(({ node, utilizationAfter }) => ({ node, utilization: utilizationAfter })),
     ...consequence.saturated.filter(({ blockedBy }) => blockedBy === undefined),
   ];
+  const overloaded = consequence.saturated.map(({ node }) => node).filter((id) => nodesOn(path).includes(id));
+  const sentences = [...findings.map(({ text }) => text), polling, ...notes, describeResizing(analyzed, overloaded)];
   const holds = findings.every((finding) => finding.holds);
   return {
     journey: path.journey,
     outcomes: [...new Set([worst, ...others])],
     holds,
-    found: [...findings.map(({ text }) => text), ...notes].join(" ").replace(/\.$/, ""),
+    found: joinNonEmpty(sentences, " ").replace(/\.$/, ""),
     busiest: maxBy(
       loads.filter(({ node }) => nodesOn(path).includes(ownerId(node))),
       ({ utilization }) => utilization,

@@ -2,7 +2,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Curveball } from "../../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "../analyzed-design.ts";
@@ -20,6 +20,10 @@ export const nodesOn = ({ nodes, laterNodes }: JourneyPath): readonly string[] =
 
 export const targetsOf = (effects: readonly ScenarioEffect[]): string[] =>
   effects.flatMap(({ target }) => (target === undefined ? [] : ownerId(target)));
+
+/** Returns the IDs of the components that were drawn after the curveball was prepared. */
+export const addedSince = (design: Design, { among }: Curveball): readonly string[] =>
+  among === undefined ? [] : excluding([...design.nodes.keys()], among);
 
 /** Returns true if each effect hits one component: the first in use that its earliest pattern matches. */
 export const hitsOne = ({ expects, effects = [] }: Curveball): boolean =>

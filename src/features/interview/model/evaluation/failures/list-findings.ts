@@ -22,6 +22,7 @@ import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/core/what-
 import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
 import type { Impact } from "../../questions/curveball-schema.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
+import type { AnalyzedDesign } from "../analyzed-design.ts";
 import { isIn } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { nodesOn, targetsOf } from "./find-targets.ts";
@@ -29,6 +30,8 @@ import type { RepairedDesign } from "./read-repairs.ts";
 
 /** A failure as a what-if question, with the result that the outage table has for it. */
 export interface SolvedFailure extends TargetedCurveball, RepairedDesign {
+  /** The design before its repairs were read. */
+  readonly analyzed: AnalyzedDesign;
   readonly consequence: Consequence;
 }
 

@@ -21,6 +21,7 @@ import { withEntities } from "../entities/with-entities.ts";
 import { isIn, namesOf } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";
 import { withValues } from "../sketch/assume-settings.ts";
+import { findCutOffClients } from "./client-access.ts";
 import { isStateful, targetsOf } from "./find-targets.ts";
 
 export interface RepairedDesign {
@@ -42,9 +43,14 @@ const timeoutFactor = 1.2;
 /**
  * Adds the settings that a whiteboard leaves out around a failed component. An arrow from it to a second one of its
  * type is replication, and an arrow from its caller to one is a fallback. The what-if analysis decides if they help.
+ * Once the failure `isOver`, every connection stays where it was drawn.
  */
-export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: TargetedCurveball): RepairedDesign {
-  const { design, analysis, report } = analyzed;
+export function readRepairs(
+  analyzed: AnalyzedDesign,
+  { curveball, effects }: TargetedCurveball,
+  isOver = false,
+): RepairedDesign {
+  const { design, analysis } = analyzed;
   const drawn = analyzed.sketch?.drawn ?? design;
   const { nodeById, incoming, outgoing } = analysis.compiled.resolved;
   const [id = ""] = targetsOf(effects);
@@ -75,7 +81,8 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const standbys = siblings.filter(
     (one) => !isStaleCache(one) && (isTwin(one.other) || isFallback(one) || takesMessages(one)),
   );
-  const normalMs = effects[0]?.type === "slow" ? (itemById(report.nodes, id)?.residenceMs.p99 ?? 0) : 0;
+  const applies = ({ call }: Sibling): boolean => !isOver || callerWaits(call) || call.mode === "replication";
+  const normalMs = effects[0]?.type === "slow" ? (itemById(analyzed.report.nodes, id)?.residenceMs.p99 ?? 0) : 0;
 
   function read(used: readonly Sibling[], from: Design): RepairedDesign {
     const needsGuard = (call: ResolvedEdge): boolean => {
@@ -87,7 +94,7 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
     const guarded = normalMs > 0 ? calls.filter(needsGuard) : [];
     const guard = { timeoutMs: Math.ceil(timeoutFactor * normalMs), circuitBreaker: true };
     const changed = withSettings(
-      used.reduce((sofar, one) => withStandby(sofar, one, drawn), from),
+      used.filter(applies).reduce((sofar, one) => withStandby(sofar, one, drawn), from),
       guarded,
       guard,
     );
@@ -101,6 +108,7 @@ export function readRepairs(analyzed: AnalyzedDesign, { curveball, effects }: Ta
   const unfit = standbys.filter((one) => gapOf(one) !== null);
   if (unfit.length === 0) return proposed;
   const fit = standbys.filter((one) => !unfit.includes(one));
+  if (isOver) return read(fit, base);
   const pruned = unfit.map(({ other }) => other).reduce(withoutEdge, base);
   // A sketch has entities only for its fallbacks, and they can change which stores a journey calls.
   const rest = read(fit, fit.length === 0 && analyzed.sketch !== null ? withEntities(pruned, []) : pruned);
@@ -124,6 +132,8 @@ function describeGap(
   const original = compiled.resolved.nodeById.get(failed);
   if (standby === undefined || original === undefined) return null;
   const lead = `${nodeName(drawn, id)} can't take over, because it`;
+  const cutOff = findCutOffClients(drawn, failed, id);
+  if (cutOff.length > 0) return `${lead} has no route from ${namesOf(drawn, cutOff)}.`;
   // A queue only has to pass new messages on.
   const isQueue = isIn(drawn, id, "broker");
   if (!isQueue && (isStateful(drawn, failed) || isStateful(drawn, id))) {
@@ -170,7 +180,9 @@ function withStandby(design: Design, { call, other }: Sibling, drawn: Design): D
   if (!callerWaits(call)) return withEdges(sized, [{ ...call.edge, target }]);
   const { order } = call;
   const settings = { ...omit(call.edge.settings ?? {}, "of"), condition: "fallback", order };
-  return withEdges(withSettings(sized, [call], { order }), [{ ...omit(other.edge, "guessed"), settings }]);
+  // A later failure must still see that the candidate didn't set this.
+  const guessed = userSettings(other.edge)["condition"] === "fallback" ? {} : { condition: "interview" };
+  return withEdges(withSettings(sized, [call], { order }), [{ ...other.edge, settings, guessed }]);
 }
 
 /** Keeps the settings that the candidate typed. */
