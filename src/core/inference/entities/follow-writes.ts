@@ -1,7 +1,8 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { isInvalidation, isRead } from "../names/role-hints.ts";
+import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { areTwins, isInvalidation, isRead } from "../names/role-hints.ts";
 import { roleOf } from "../sketch.ts";
 
 // A compiled design traces the writes that a journey makes. A sketch also shows writes that no request makes, such as
@@ -74,7 +75,10 @@ export function followWrites(
   return reached;
 }
 
-/** Returns true if records get from `origins` to the component. If it's one of them, its own must return to it. */
+/**
+ * Returns true if records get from `origins` to the component. If it's one of them and requests wait for it, a call from
+ * another is only the request passing through, so its own records or a twin's must return to it.
+ */
 export function getsWritesFrom(
   design: Design,
   id: string,
@@ -82,7 +86,11 @@ export function getsWritesFrom(
   awaited: ReadonlySet<string>,
 ): boolean {
   if (!origins.includes(id)) return followWrites(design, origins, awaited).has(id);
-  const reached = followWrites(design, [id], awaited);
+  const node = design.nodes.get(id);
+  const senders = lookUpAll(design.nodes, origins).filter(
+    (other) => !awaited.has(id) || (node && areTwins(node, other)),
+  );
+  const reached = followWrites(design, idsOf(senders), awaited);
   return edgesTo(design, id).some(({ source }) => reached.has(source) && !hasRole(design, source, "source"));
 }
 

@@ -24,7 +24,7 @@ import {
   weightsFrom,
 } from "./keyword-matching.ts";
 import { carries, type Flow, type Visit } from "./node-traffic.ts";
-import { isEntry, leadsToBackend, operationInName } from "./routing.ts";
+import { genericTokens, isEntry, leadsToBackend, operationInName } from "./routing.ts";
 
 /** Returns true if the edge is one of the routes that a request chooses from, as opposed to a check on every request. */
 export function isBranch({ node, calls, flows }: Visit, edge: SketchEdge): boolean {
@@ -56,11 +56,13 @@ export function chooseBranches(visit: Visit, flow: Flow, branches: readonly Sket
   const best = routes.filter((_, index) => scores[index] === Math.max(...scores));
   const twins = new Set(best.map(({ target }) => baseName(target.name)));
   const ranked = routes.toSorted(descending((item) => scores[routes.indexOf(item)] ?? 0));
-  // A page can combine two services, such as a hotel's details and its cached inventory.
-  const isOwnCache = (node: SketchNode): boolean =>
-    node.role === "cache" && hasAny(stemsOfNode(node), stemsFor(flow.journey));
+  // A page can combine two services, such as a hotel's details and its cached inventory, or a file's title and its text.
+  const servesJourney = (node: SketchNode): boolean =>
+    node.role === "cache"
+      ? hasAny(stemsOfNode(node), stemsFor(flow.journey))
+      : isService(node) && operationInName(node) !== "write" && isNamedOnlyFor(flow.journey, node);
   const needsMore =
-    !best.some(hasProduced) && best.some((edge) => isService(edge.target) && leadsTo(edge, flow, isStore));
+    !best.some(hasProduced) && best.some((edge) => leadsTo(edge, flow, isService) && leadsTo(edge, flow, isStore));
   const toProviders =
     flow.operation === "write"
       ? onlyWaysToProviders(flow, routes).filter((edge) => isNamedFor(flow.journey, edge))
@@ -68,7 +70,7 @@ export function chooseBranches(visit: Visit, flow: Flow, branches: readonly Sket
   const isOnlyOwn = (edge: SketchEdge): boolean =>
     visit.flows.every((other) => isNamedFor(other.journey, edge) === (other === flow));
   return [
-    ...ranked.filter((edge) => needsMore && hasProduced(edge) && leadsTo(edge, flow, isOwnCache)).slice(0, 1),
+    ...ranked.filter((edge) => needsMore && hasProduced(edge) && leadsTo(edge, flow, servesJourney)).slice(0, 1),
     ...toProviders,
     // A payment service must not displace the service that stores what is paid for.
     ...ranked.slice(1, 2).filter((edge) => ranked[0] === toProviders[0] && isOnlyOwn(edge)),
@@ -76,6 +78,12 @@ export function chooseBranches(visit: Visit, flow: Flow, branches: readonly Sket
     ...routes.filter(({ target }) => twins.has(baseName(target.name))),
     ...(isUploader(flow) || !visit.flows.some(isUploader) || routes.length === 0 ? uploads : []),
   ];
+}
+
+/** "Document service" can open a document, but "Document export service" has another job. */
+function isNamedOnlyFor(journey: Journey, node: SketchNode): boolean {
+  const words = [...stemsOf(node.record.name ?? "", genericTokens)];
+  return words.length > 0 && words.every((stem) => stemsFor(journey).has(stem));
 }
 
 /** The keyword "from-upload" says that a read needs what the journey "upload" stores. */

@@ -19,7 +19,9 @@ export function stemsFor(journey: Journey): Tokens {
 /** These keywords match only the component type, so that "cache" doesn't claim "profile cache" by name. */
 const typeKeywords: ReadonlySet<string> = new Set(["cache", "cdn", "queue", "stream"]);
 
-export const stemsOfNode = ({ record }: SketchNode): Tokens => stemsOf(record.name ?? "");
+/** A protocol says which journeys a component serves, whether it's in the name or in the type. */
+export const stemsOfNode = ({ record: { name = "" }, kind }: SketchNode): Tokens =>
+  stemsOf(kind === "websocket-gateway" ? `${name} websocket` : name);
 export const stemsOfLabel = ({ record }: SketchEdge): Tokens => stemsOf(record.name ?? "");
 
 export function isNamedFor(journey: Journey, edge: SketchEdge): boolean {

@@ -119,7 +119,7 @@ function chooseCalls({ node, flows, calls }: Visit, flow: Flow): readonly Sketch
     claimed.some(({ target }) => target.role === "cache" && needsType(flow.journey, target));
   const isSkipped = (edge: SketchEdge): boolean =>
     isTaken(edge) ||
-    (flow.operation === "read" && isFileStore(edge.target) && claimed.some(({ target }) => isStore(target))) ||
+    (isFileStore(edge.target) && claimed.some(({ target }) => isStore(target))) ||
     (writesToCache && takesQueries(edge.target)) ||
     (flow.operation === "read" && isSideEffect(edge) && usable.some(({ target }) => holdsData(target)));
   const kept = usable.filter((edge) => claimed.includes(edge) || !isSkipped(edge));

@@ -92,3 +92,50 @@ test("keeps the candidate's choice of store until another store is drawn", async
   expect([holdersOf(drawn), holdersOf(chosen)]).toEqual([[["cassandra"]], [["redis"]]]);
   expect(holdersOf(appendDrawing(chosen, "api -> memcached"))).toEqual([["cassandra"]]);
 });
+
+const keyedLinks = `Browsers -> lb -> Create service, Redirect service; Redirect service -> Cassandra
+Create service -> Archive (postgres), Spare codes (postgres)
+Archive holds Link`;
+
+test.each([
+  ["Code maker (worker) -> Spare codes, Cassandra", false],
+  ["Copier (worker) -> Archive, Cassandra", true],
+  ["Relay (worker) -> Spare codes, Kafka; Kafka -> Loader (worker) -> Cassandra", true],
+])("decides whether a job copies the links to the reader's database with %s: %s", async (line, holds) => {
+  const { result } = await judge("url-shortener", `${keyedLinks}\n${line}`);
+  expect(result("answered-redirect")?.holds).toBe(holds);
+});
+
+test.each([
+  ["Kafka -> Receiver (websocket gateway)", true],
+  ["Kafka -> Push worker -> APNs", false],
+])("decides whether a message reaches another connection server with %s: %s", async (line, holds) => {
+  const text = `"Mobile and desktop apps" -> Sender (websocket gateway) -> Cassandra, Kafka\n${line}`;
+  expect((await judge("chat", text)).result("delivered-across")?.holds).toBe(holds);
+});
+
+test("accepts a suggested store of a type that the candidate could have chosen", async () => {
+  const { result } = await judge("chat", `"Mobile and desktop apps" -> lb -> websocket gateway -> DynamoDB`);
+  expect(result("suitable-stores")?.holds).toBe(true);
+});
+
+test("lets a fleet scale the service behind it, and fill that service's cache", async () => {
+  const text = "Users -> Web servers -> Cassandra, S3, Profile service; Profile service -> Profile cache";
+  const { result } = await judge("photo-sharing", `${text}; Users -> CDN -> S3`);
+  expect(result("any-one-profile")?.holds).toBe(true);
+  expect(result("no-loose-ends")?.holds).toBe(true);
+});
+
+test("routes a read to the service that has its data, and keeps small writes out of a bucket", async () => {
+  const text = `Editors -> API gateway -> Document list service -> Titles (postgres)
+Editors -> Sockets (websocket gateway) -> Document service -> Operations (cassandra), S3`;
+  const { result, details } = await judge("collaborative-editor", text);
+  expect(result("answered-open")?.holds).toBe(true);
+  expect(details).toContain('"Edit a document": Editors, Sockets, Document service, Operations\n');
+});
+
+test("routes a real-time journey by a component's type if its name fits only other journeys", async () => {
+  const text = `Editors -> lb -> Document service (websocket gateway), Sharing service
+Document service -> Operations (cassandra); Sharing service -> Postgres`;
+  expect((await judge("collaborative-editor", text)).result("cursors-in-memory")?.holds).toBe(true);
+});

@@ -2,7 +2,8 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isExplicitlyDisplayOnly, isGuessed } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { carriesWrites, followWrites, holdsData } from "#src/core/inference/entities/follow-writes.ts";
+import { carriesWrites, followWrites, holdsData, isJob } from "#src/core/inference/entities/follow-writes.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 
@@ -36,12 +37,21 @@ export function usedBy(
   return used;
 }
 
-/** Returns the components that get a journey's writes, during the request or after it. */
-export function writtenBy(design: Design, path: JourneyPath, awaited: ReadonlySet<string>): ReadonlySet<string> {
-  const used = usedBy(design, path, true);
+/**
+ * Returns the components that get a journey's writes, during the request or after it.
+ * @param ignored Stores whose records don't count, so neither do the jobs that poll only them.
+ */
+export function writtenBy(
+  design: Design,
+  path: JourneyPath,
+  awaited: ReadonlySet<string>,
+  ignored: readonly string[] = [],
+): ReadonlySet<string> {
+  const laterNodes = path.laterNodes.filter((id) => ignored.length === 0 || !isJob(design, id, awaited));
+  const used = usedBy(design, { ...path, laterNodes }, true);
   const isSent = (id: string): boolean =>
     holdsData(design, id)
       ? edgesTo(design, id).some((edge) => used.has(edge.source) && carriesWrites(design, edge))
-      : path.laterNodes.includes(id);
-  return followWrites(design, [...used].filter(isSent), awaited);
+      : laterNodes.includes(id);
+  return followWrites(design, excluding([...used], ignored).filter(isSent), awaited);
 }

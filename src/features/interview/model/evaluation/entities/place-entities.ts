@@ -2,7 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { listedHolders } from "#src/core/design/entities/holders.ts";
 import { entityName, journeyName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
-import { followWrites, holdsData, isFed } from "#src/core/inference/entities/follow-writes.ts";
+import { followWrites, holdsData, isFed, isJob } from "#src/core/inference/entities/follow-writes.ts";
 import {
   type Contents,
   type EntityKeywords,
@@ -86,11 +86,12 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
   const awaited = awaitedBy(paths);
   const pathsOf = (journeys: readonly string[]) => paths.filter(({ journey }) => journeys.includes(journey));
   const writers = writersOf(entity, question);
-  const written = new Set([
-    ...pathsOf(writers).flatMap((path) => [...writtenBy(design, path, awaited)]),
+  const findWritten = (ignored?: readonly string[]): readonly string[] => [
+    ...pathsOf(writers).flatMap((path) => [...writtenBy(design, path, awaited, ignored)]),
     ...(origin?.reached ?? []),
     ...(origin?.writers.length === 0 ? followWrites(design, outsideWriters(diagram, entity, origin), awaited) : []),
-  ]);
+  ];
+  const written = new Set(findWritten());
   const onWritePath = awaitedBy(pathsOf(writers));
   const read = new Set(pathsOf(entity.readBy ?? []).flatMap((path) => [...usedBy(design, path)]));
   const words = keywordsOf(diagram, entity);
@@ -103,10 +104,11 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
   });
   const hasContents = (id: string, ...wanted: readonly Contents[]): boolean =>
     nodesOf(design, [id]).some((node) => wanted.includes(contentsOf(node)));
+  const usualTypes = entity.stores ?? durableStores;
+  const allTypes = [...usualTypes, ...(entity.namedStores ?? [])];
   const suits = (node: DesignNode): boolean => {
     const isChosen = contentsOf(node) === "named" || answer?.includes(node.id) === true || isStateful(design, node);
-    const types = [...(entity.stores ?? durableStores), ...(isChosen ? (entity.namedStores ?? []) : [])];
-    return fillsAny(design, node, types);
+    return fillsAny(design, node, isChosen ? allTypes : usualTypes);
   };
   const possible = nodesOf(design, possibleHolders(design, entity));
   const options = possible
@@ -124,24 +126,35 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
       };
     });
   const rules = origin ? rulesForCopy(origin) : rulesForSource(design, options, words, writers.length > 0);
-  const holders = answer ?? suggestHolders(design, options, rules, entity.stores ?? durableStores);
+  const holders = answer ?? suggestHolders(design, options, rules, usualTypes);
   const given = writers.length === 0 && origin === undefined ? holders.filter((id) => isIn(design, id, "store")) : [];
   const keepers = holders.filter((id) => options.some(({ node, isWritten }) => node.id === id && isWritten));
   const sources = given.length > 0 || writers.length > 0 || origin ? [...given, ...keepers] : holders;
+  const sideStores = [...written].filter(
+    (id) => !holders.includes(id) && hasContents(id, "unrelated", "taken") && isOnlyMaintained(design, id, awaited),
+  );
   return {
     entity,
     writers,
     holders,
     isAnswered: answer !== undefined,
-    reached: new Set([...written, ...followWrites(design, sources, awaited)]),
+    reached: new Set([...findWritten(keepers.length > 0 ? sideStores : []), ...followWrites(design, sources, awaited)]),
     isNamed: (id) => hasContents(id, "named"),
     canHold: (id) =>
       holders.includes(id) ||
       hasContents(id, "named", "open") ||
       isIn(design, id, "replica", "broker") ||
       (origin?.holders.includes(id) ?? false),
-    suits: (id) => nodesOf(design, [id]).some(suits),
+    suits: (id) => nodesOf(design, [id]).some((node) => fillsAny(design, node, allTypes)),
   };
+}
+
+/** Returns true if jobs use a database, but only with other databases. A job that relays an outbox also publishes. */
+function isOnlyMaintained(design: Design, id: string, awaited: ReadonlySet<string>): boolean {
+  const jobs = sourcesOf(design, id).filter((job) => isJob(design, job.id, awaited));
+  const targets = jobs.flatMap((job) => edgesFrom(design, job.id).map(({ target }) => target));
+  const isDatabase = (node: DesignNode): boolean => fillsAny(design, node, ["database"]);
+  return jobs.length > 0 && edgesFrom(design, id).length === 0 && nodesOf(design, targets).every(isDatabase);
 }
 
 /** A service that calls nothing keeps its data in memory. */

@@ -91,7 +91,9 @@ export function assumeSettings(
   publicJourneys: readonly string[],
 ): AssumedDesign {
   const all = [...design.nodes.values()];
-  const spreadsLoad = all.some((node) => fillsAny(design, node, ["load-balancer", "queue"]));
+  const isFleet = (node: DesignNode): boolean =>
+    categoryOf(node) === "server" && (hasTrait(node, "fleet") || Number(userSettings(node)["instances"]) > 1);
+  const spreadsLoad = all.some((node) => isFleet(node) || fillsAny(design, node, ["load-balancer", "queue"]));
   const replicatesData = all.some(
     (node) =>
       isDistributedDatabase(node, design) ||
@@ -138,7 +140,6 @@ export function assumeSettings(
     }
     const isLoneServer =
       !spreadsLoad &&
-      !hasTrait(node, "fleet") &&
       typed["instances"] === undefined &&
       ["service", "web-server", "websocket-gateway"].includes(kind.id);
     if (isLoneServer && waitedFor.has(node.id)) {

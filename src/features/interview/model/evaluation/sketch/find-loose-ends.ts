@@ -5,6 +5,7 @@ import { needsTarget } from "#src/core/inference/check-traffic.ts";
 import { holdsData, isFed } from "#src/core/inference/entities/follow-writes.ts";
 import { hasPurposeInName, isRead, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { flattenTest } from "../../questions/journey-keywords.ts";
 import type { Question } from "../../questions/question.ts";
@@ -169,7 +170,9 @@ function isEmptyCopy(design: Design, node: DesignNode, reads: Routes, writes: Ro
     isIn(design, id, "cache") ? !hasTrait(node, "boundedKeys") : holdsData(design, id) || isIn(design, id, "external");
   const canFill = (edge: DesignEdge): boolean => {
     const caller = edge.source;
-    const behind = reachableFrom([caller], (id) =>
+    // A service that wraps a cache reports a miss to its own caller, which can load the entry.
+    const loaders = isCache ? idsOf(sourcesOf(design, caller)).filter((id) => isIn(design, id, "server")) : [];
+    const behind = reachableFrom([caller, ...loaders], (id) =>
       edgesFrom(design, id).flatMap(({ target }) =>
         target === node.id || isIn(design, target, "broker") ? [] : target,
       ),
