@@ -73,8 +73,4 @@ test("the home page opens templates from the command palette, sorts designs, and
   await page.goBack();
   await start(/On call/);
   await expect(page.getByRole("heading", { name: /^On call for Sharded database/ })).toBeAttached();
-  await page.goBack();
-  await start(/Failure drill/);
-  await expect(designName(page)).toHaveValue("Sharded cache cluster");
-  await expect(page.getByRole("dialog").getByRole("radio", { name: "Practice" })).toBeChecked();
 });

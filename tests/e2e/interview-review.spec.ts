@@ -84,7 +84,7 @@ test("a review shows the results, next steps, and reference, and replays by keyb
   await expect(components(page)).toHaveCount(2);
   await page.goto("/#/interviews/first,second");
   await expect(region(page, "Your interviews")).toContainText(/Diagram \d+ of \d+/);
-  await expect(region(page, "Suggested question")).toContainText(/You missed .* in /);
+  await expect(region(page, "Suggested question")).toContainText(/(?:You missed|Your design didn't handle) .* in /);
   await region(page, "Your interviews").getByRole("link").press("Enter");
   await waitForScores(page);
   await expect(components(page)).toHaveCount(3);

@@ -39,7 +39,12 @@ export async function send(page: Page, text: string, field = "Ask a question"): 
 }
 
 /** Confirms every route, which starts the deep dives. */
-export const confirmRoutes = (page: Page): Promise<void> => pressButton(page, "Confirm and continue");
+export async function confirmRoutes(page: Page): Promise<void> {
+  const next = button(conversation(page), /^(?:Done drawing|None|Confirm and continue)$/);
+  // A connection that the guessed routes leave out stays unused.
+  while ((await next.textContent()) !== "Confirm and continue") await next.press("Enter");
+  await pressButton(page, "Confirm and continue");
+}
 
 /** Confirms the warning that appears the first time. */
 export async function revealMetrics(page: Page): Promise<void> {

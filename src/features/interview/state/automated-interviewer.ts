@@ -3,6 +3,7 @@ import { callAll } from "#src/core/util/listeners.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { describeNoGap, openGaps } from "#src/features/interview/model/conversation/gap-question.ts";
+import { findRouteQuestion } from "#src/features/interview/model/conversation/route-question.ts";
 import {
   findUnansweredQuestion,
   isOpening,
@@ -13,7 +14,7 @@ import {
 } from "#src/features/interview/model/conversation/script.ts";
 import { nextCurveballs, throwCurveballEvents } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
-import { confirmationsOf, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { confirmationsOf, listPaths, repairsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
 import { rankGaps } from "#src/features/interview/model/evaluation/rank-gaps.ts";
@@ -30,12 +31,15 @@ interface InterviewerStatus {
   readonly isThinking: boolean;
   /** The step that the candidate must take before the next question. */
   readonly blocker?: string | undefined;
+  /** The IDs of the connections that the candidate left off every route. */
+  readonly dismissedEdges: readonly string[];
 }
 
 export interface AutomatedInterviewer {
   readonly store: StoreApi<InterviewerStatus>;
   /** Gives the first of these kinds of prompt that applies to the design, unless one is still open. */
   request(...kinds: readonly PromptKind[]): Promise<void>;
+  dismissEdge(id: string): void;
   close(): void;
 }
 
@@ -101,13 +105,14 @@ export function startAutomatedInterviewer(
   evaluator: LiveEvaluator,
 ): AutomatedInterviewer {
   const state = log.store.getState;
-  const store = createStore<InterviewerStatus>(() => ({ isThinking: false }));
+  const store = createStore<InterviewerStatus>(() => ({ isThinking: false, dismissedEdges: [] }));
   let isClosed = false;
   let cached: { readonly key: string; readonly prompts: InterviewPrompts } | null = null;
 
   function getKey(): string {
     const { design, modelRevision } = session.store.getState();
-    return JSON.stringify([modelRevision, confirmationsOf(state().recording, design, state().round)]);
+    const { recording, round } = state();
+    return JSON.stringify([modelRevision, confirmationsOf(recording, design, round), repairsOf(recording, design)]);
   }
 
   /** Repeats the analysis if the design changes while it runs. */
@@ -124,6 +129,11 @@ export function startAutomatedInterviewer(
     const { round } = state();
     const isSolo = !isClosed && !round.isLed && round.endedAtMs === null && canWrite(session);
     return isSolo && findUnansweredQuestion(round) === null && findActiveCurveball(round) === null;
+  }
+
+  function hasRouteQuestion(): boolean {
+    const { recording, round } = state();
+    return findRouteQuestion(session.getDesign(), recording, round, store.getState().dismissedEdges) !== undefined;
   }
 
   function freshEvaluation(): Promise<void> {
@@ -157,7 +167,7 @@ export function startAutomatedInterviewer(
   }
 
   function give(events: readonly InterviewEventData[], blocker?: string): void {
-    if (canAsk() && blocker === undefined) for (const event of events) log.add(event);
+    if (canAsk() && blocker === undefined && !hasRouteQuestion()) for (const event of events) log.add(event);
     store.setState({ isThinking: false, blocker });
   }
 
@@ -176,7 +186,7 @@ export function startAutomatedInterviewer(
     const { recording, round } = state();
     const asked = nextBranch(recording, round);
     if (asked !== null) log.add({ type: "asked", asked });
-    if (asked !== null || round.phase !== "deepen") return;
+    if (asked !== null || round.phase !== "deepen" || hasRouteQuestion()) return;
     // The evaluation can raise a question about a role or a rate, which comes first.
     const { isFresh, evaluation } = evaluator.store.getState();
     if (!isFresh) evaluator.refresh();
@@ -195,7 +205,11 @@ export function startAutomatedInterviewer(
     async request(...kinds) {
       await giveFirst(kinds);
       const { isThinking, blocker = "There are no more questions about this design." } = store.getState();
-      if (canAsk() && !isThinking) session.notify("info", blocker);
+      if (canAsk() && !isThinking && !hasRouteQuestion()) session.notify("info", blocker);
+    },
+    dismissEdge(id) {
+      store.setState(({ dismissedEdges }) => ({ dismissedEdges: [...dismissedEdges, id] }));
+      proceed();
     },
     close() {
       isClosed = true;

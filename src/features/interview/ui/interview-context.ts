@@ -1,6 +1,7 @@
 import { createContext, useContext, useMemo } from "react";
 import { useStore } from "zustand";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
+import { findRouteQuestion, type RouteQuestion } from "#src/features/interview/model/conversation/route-question.ts";
 import { listPaths, type PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
 import type { InterviewLog, InterviewLogState } from "#src/features/interview/state/interview-log.ts";
@@ -33,6 +34,13 @@ export function useInterview(): Pick<InterviewLogState, "recording" | "round"> &
   const log = useLog();
   const recording = useStore(log.store, (state) => state.recording);
   return { log, recording, round: useStore(log.store, (state) => state.round) };
+}
+
+export function useRouteQuestion(): RouteQuestion | undefined {
+  const { recording, round } = useInterview();
+  const design = useDesign();
+  const dismissed = useStore(useCandidateSession().interviewer.store, ({ dismissedEdges }) => dismissedEdges);
+  return useMemo(() => findRouteQuestion(design, recording, round, dismissed), [design, recording, round, dismissed]);
 }
 
 export function usePaths(): readonly PathState[] {

@@ -69,6 +69,12 @@ test("a risk follows the requirements, and a change to the diagram closes it", (
   expect(rankGaps(evaluation, "mid").filter(({ title }) => /timeout|quota/.test(title))).toEqual([]);
   const queued = `${front}Payment service ~> Payment queue -> Payment worker -> Stripe, Seats DynamoDB`;
   expect(check(queued).isClosed).toBe(true);
+  expect(asked.worked).toMatch(/To show that in the diagram, .* behind a queue\.$/);
+  expect(check(`${front}Payment service -> Stripe`).text).toBe("Describe your fix, or draw it.");
+  const replyAfter = (value: string) =>
+    transcriptOf(appendSteps(shop, { type: "asked", asked }, { type: "answered", asked: asked.id, value })).at(-1);
+  expect(replyAfter("Reconcile pending orders.")?.text).toBe(asked.worked);
+  expect(replyAfter("")?.text).toBe(asked.text);
 });
 
 test("a journey without a route is the worst gap", async () => {

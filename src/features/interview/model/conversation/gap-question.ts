@@ -11,6 +11,9 @@ import type { Round } from "../round/interview-round.ts";
 
 const questionIdOf = ({ id }: Gap): string => `gap ${id}`;
 
+/** A risk isn't scored, and a diagram can't show every sound fix, so an answer in words also settles it. */
+export const isRiskQuestion = ({ id }: FollowUpQuestion): boolean => id.startsWith("gap risk ");
+
 /** States the symptom, without the fix. */
 function describeGap(gap: Gap, recording: Recording): string {
   const { title, condition } = gap;
@@ -40,6 +43,7 @@ export function openGaps(findings: DiagramFindings, recording: Recording, round:
   return unaskedGaps(findings, recording, round).map((gap) => ({
     ...proseQuestion(questionIdOf(gap), toQuestion(describeGap(gap, recording))),
     about: gap.at,
+    worked: gap.condition ? "" : `Plimsoll doesn't grade prose, so compare your answer with this fix. ${gap.advice}`,
     idea: `${gap.title}. ${gap.advice}`,
   }));
 }
@@ -75,10 +79,15 @@ export function checkGap(
   const gap = findAskedGap(findings, asked);
   if (gap !== undefined) {
     const problem = describeGap(gap, recording);
-    if (asked.text.startsWith(problem))
+    const isEdited = isEditedSinceQuestion(recording);
+    if (gap.condition === undefined)
       return stillOpen(
-        isEditedSinceQuestion(recording) ? "That doesn't fix it yet." : "Answer by changing the diagram.",
+        isEdited
+          ? "I can't tell from the diagram if that fixes it. Describe your fix, or take a hint to see how to draw one."
+          : "Describe your fix, or draw it.",
       );
+    if (asked.text.startsWith(problem))
+      return stillOpen(isEdited ? "That doesn't fix it yet." : "Answer by changing the diagram.");
     return stillOpen(gap.condition?.result.holds === null ? `I can't tell yet. ${problem}` : `Not yet. ${problem}`);
   }
   const original = findings.conditions.map(conditionGap).find((one) => questionIdOf(one) === asked.id);

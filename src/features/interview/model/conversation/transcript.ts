@@ -14,6 +14,7 @@ import {
   formatCandidateAnswer,
   formatCorrectAnswer,
   isCorrectAnswer,
+  isGapQuestion,
 } from "../round/follow-up-question.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import type { ThrownCurveball } from "../round/prompt-state.ts";
@@ -127,6 +128,7 @@ function answerLines(event: EventOf<"answered">, { questions }: Round): readonly
   if (question?.answered !== event) return [];
   const { asked } = question;
   const { value } = event;
+  if (isGapQuestion(asked) && value === "") return [];
   const given = fromCandidate(typeof value === "string" ? value : formatCandidateAnswer(asked, event));
   if (isApproach(asked)) return [{ ...given, isApproach: true }, fromInterviewer(unlistedReply(question))];
   const isRight = isCorrectAnswer(asked, value);

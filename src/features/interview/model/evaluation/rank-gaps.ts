@@ -22,8 +22,6 @@ export interface Gap {
   readonly cause: string;
   /** Set for an unmet requirement. */
   readonly condition?: EvaluatedCondition;
-  /** Set for a risk. */
-  readonly impact?: string;
 }
 
 export interface DiagramFindings extends Pick<SketchReading, "paths"> {
@@ -36,21 +34,22 @@ const dualWrite = "structure.dual-write";
 
 /**
  * These risks follow from the boxes, arrows, and labels alone. The conditions already cover overloads and single points
- * of failure, and the other rules depend on sizes and settings that a candidate never chose.
+ * of failure, and the other rules depend on sizes and settings that a candidate never chose. Each has an edit that
+ * closes it.
  */
-const fairRules: ReadonlySet<string> = new Set([
-  "structure.blocking-notification",
-  "structure.dependency-cycle",
-  dualWrite,
-  "structure.duplicate-charge",
-  "structure.failover-data-loss",
-  "structure.no-degradation",
-  "structure.partial-write",
-  "structure.repeated-side-effect",
-]);
+const drawnFixes: Readonly<Record<string, string>> = {
+  "structure.blocking-notification": "put a queue and a worker in front of the notification",
+  "structure.dependency-cycle": "remove one call of the cycle, or make it async",
+  [dualWrite]: "feed one store from the other, or label the second call “outbox”",
+  "structure.duplicate-charge": "label the call to the provider “idempotent”",
+  "structure.failover-data-loss": "label the replication “synchronous”",
+  "structure.no-degradation": "label the calls that the response can do without “optional”",
+  "structure.partial-write": "put a saga orchestrator in front, or move the steps that can wait behind a queue",
+  "structure.repeated-side-effect": "label the consumer's call “idempotent”",
+};
 
 function isFair({ rule, assumption, nodes, edges }: Risk, design: Design): boolean {
-  if (!fairRules.has(rule) || assumption !== undefined) return false;
+  if (!Object.hasOwn(drawnFixes, rule) || assumption !== undefined) return false;
   // On a whiteboard, an outbox is a box or a label, although it's a table in the same database.
   const elements = [...lookUpAll(design.nodes, nodes), ...lookUpAll(design.edges, edges)];
   return rule !== dualWrite || !elements.some((element) => hasTrait(element, "outbox"));
@@ -63,8 +62,7 @@ export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Questio
   return firstOfEach(risks, ({ rule }) => rule).map((risk) => ({
     id: `risk ${risk.rule}`,
     title: risk.title,
-    impact: risk.impact,
-    advice: risk.prevention,
+    advice: `${risk.prevention} To show that in the diagram, ${drawnFixes[risk.rule]}.`,
     at: unique([...risk.nodes, ...lookUpAll(analyzed.design.edges, risk.edges).map(({ target }) => target)]),
     cause: causeOf(risk),
   }));

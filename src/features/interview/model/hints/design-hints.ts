@@ -79,8 +79,8 @@ function describeUnconnected({ recording }: HintContext, journey: string): Probl
 }
 
 /** A risk isn't scored, so it has no solution to forfeit. */
-export function gapHints(recording: Recording, { id, condition, impact = "", advice, at }: Gap): HintSet {
-  return condition ? describeUnmet(recording, condition) : { item: id, texts: { 1: impact, 2: advice, 3: "" }, at };
+export function gapHints(recording: Recording, { id, condition, advice, at }: Gap): HintSet {
+  return condition ? describeUnmet(recording, condition) : { item: id, texts: { 1: advice, 2: "", 3: "" }, at };
 }
 
 function describeUnmet(recording: Recording, condition: EvaluatedCondition): Problem {

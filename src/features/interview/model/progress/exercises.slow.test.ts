@@ -35,7 +35,3 @@ test.each(sampleOf(templatesOf("goal"), 2))("%s misses the goal at first, and me
 test.each(sampleOf(templatesOf("on-call"), 3))("%s has an incident that affects users", async (id) => {
   expect(pickIncident(await templateDesign(id), 1).ok).toBe(true);
 });
-
-test.each(templatesOf("drill"))("%s has traffic for a failure to affect", async (id) => {
-  expect((await templateDesign(id)).journeys.size).toBeGreaterThan(0);
-});

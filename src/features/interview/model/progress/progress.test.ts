@@ -54,6 +54,16 @@ test("a missed check that names a concept leads to a question on that concept", 
   expect(suggestQuestion(weakness, "mid", ["url-shortener"])?.entry.id).toBe("autocomplete");
 });
 
+test("an unhandled failure is the design's miss, and the suggestion names the topic", () => {
+  const failure = { title: "Traffic triples.", dimension: "scale", isMet: false, isUnhandled: true } as const;
+  const items = poorDesign.items.slice(0, 1).map((item) => ({ ...item, ...failure }));
+  const nextSteps = [{ change: "", why: "", where: "", at: [], items }];
+  const { weakness } = toResult({ ...poorDesign, nextSteps }, started.question);
+  expect(suggestQuestion(weakness, "mid", [])?.reason).toBe(
+    "Your design didn't handle “Traffic triples” in URL shortener. This question practices the same topic: Scaling.",
+  );
+});
+
 test.each(dimensions)("every level has two questions for %s", (dimension) => {
   expect(questionEntries.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...(practiceQuestions[dimension] ?? [])]),

@@ -7,7 +7,7 @@ import { deepDiveStep } from "../round/step-state.ts";
 import type { AreaScore } from "../rubric/areas.ts";
 import { mergeByCause, type ReviewItem } from "../rubric/review-item.ts";
 import type { InterviewSummary } from "../rubric/summarize-interview.ts";
-import { conceptsOf, deepDiveConcepts, easiestFirst, findNamedConcept } from "./concepts.ts";
+import { conceptsOf, conceptTitles, deepDiveConcepts, easiestFirst, findNamedConcept } from "./concepts.ts";
 
 export interface Weakness {
   readonly dimension: string;
@@ -37,6 +37,15 @@ export const practiceQuestions: Readonly<Record<string, readonly string[]>> = {
   reasons: ["rate-limiter", "autocomplete", "social-feed", "cache-levels", "stock-exchange"],
 } satisfies Partial<Record<Dimension, readonly string[]>>;
 
+const dimensionSkills: Readonly<Record<string, string>> = {
+  numbers: "Estimates",
+  structure: "High-level design",
+  data: "Data modeling",
+  scale: "Scaling",
+  failure: "Fault tolerance",
+  reasons: "Trade-offs",
+};
+
 export function toResult(summary: InterviewSummary, question: Question): InterviewResult {
   const scores = summary.areas.map(({ id, met, total, isSkipped }) => ({ id, met, total, isSkipped }));
   return { scores, weakness: findWeakness(summary, question) };
@@ -52,7 +61,8 @@ function findWeakness({ nextSteps }: InterviewSummary, question: Question): Weak
   const conceptOf = (item: ReviewItem) => concepts.find(([id]) => deepDiveStep(id) === item.id)?.[1];
   const describe = ([first, ...others]: readonly ReviewItem[]): string => {
     const more = others.length === 0 ? "" : ` and ${formatQuantity(others.length, "related check")}`;
-    return `You missed “${first?.title.replace(/\.$/, "")}”${more} in ${question.title}.`;
+    const lead = first?.isUnhandled ? "Your design didn't handle" : "You missed";
+    return `${lead} “${first?.title.replace(/\.$/, "")}”${more} in ${question.title}.`;
   };
   const deepDives = missed.flatMap((item) => {
     const concept = conceptOf(item);
@@ -85,10 +95,15 @@ export function suggestQuestion(
   const countAttempts = ({ id }: QuestionEntry): number => attemptedIds.filter((other) => other === id).length;
   const entry = minBy(atLevel.length > 0 ? atLevel : others, countAttempts);
   if (entry === undefined) return undefined;
-  if (weakness !== null) return { entry, reason: weakness.reason };
+  if (weakness !== null) return { entry, reason: explainSuggestion(weakness) };
   if (attemptedIds.length === 0) return { entry, reason: "A good first question: it's small, and often asked." };
   const isNew = countAttempts(entry) === 0;
   return { entry, reason: isNew ? "You haven't tried this question yet." : "You've practiced this question least." };
+}
+
+function explainSuggestion({ reason, concept, dimension }: Weakness): string {
+  const skill = concept === undefined ? dimensionSkills[dimension] : conceptTitles[concept];
+  return skill === undefined ? reason : `${reason} This question practices the same topic: ${skill}.`;
 }
 
 function listQuestionsFor(weakness: Weakness | null): readonly QuestionEntry[] {

@@ -1,6 +1,8 @@
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { plannedTopics } from "../conversation/script.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import type { Recording } from "../recording/recording.ts";
+import { deepDiveStep } from "../round/step-state.ts";
 import { isDeepDive, isOptional, isPending, mergeByCause, type ReviewItem, unlistedCause } from "./review-item.ts";
 
 const areaIds = ["scope", "estimates", "diagram", "failures", "follow-ups"] as const;
@@ -25,8 +27,10 @@ export interface AreaScore {
 }
 
 export interface Area extends AreaScore {
-  /** The number of checks that the candidate attempted, but that Plimsoll can't decide. */
+  /** The number of checks that the candidate attempted, but that Plimsoll can't decide. They aren't in the total. */
   readonly unassessed: number;
+  /** The items that have no result, but that are in the total. */
+  readonly uncredited: readonly ReviewItem[];
   /** Failed conditions with one root cause are one item. */
   readonly items: readonly ReviewItem[];
 }
@@ -47,36 +51,38 @@ export function areaOf({ id, kind, phase, isMet }: ReviewItem): AreaId | null {
 export function measureAreas(all: readonly ReviewItem[], recording: Recording): readonly Area[] {
   // An interviewer chooses what to ask, and can hear answers that aren't recorded.
   const isSolo = !hadInterviewer(recording);
-  const topicCount = isSolo ? plannedTopics(recording).length : 0;
+  const unreached = isSolo ? findUnreachedTopics(all, recording) : [];
   return areaIds.map((id) => {
     const items = mergeByCause(all.filter((item) => areaOf(item) === id));
-    const counted = items.filter(isCounted);
+    const required = items.filter((item) => !isOptional(item));
+    const undecided = required.filter(({ isMet }) => isMet === null);
+    const uncredited = undecided.filter((item) => earnsNothing(item) || unreached.includes(item.id));
     const wasOffered = items.length > 0 || id === "failures" || id === "follow-ups";
-    const unreached = id === "follow-ups" ? topicCount - items.filter(isStartedTopic).length : 0;
     return {
       id,
-      met: counted.filter(({ isMet }) => isMet).length,
-      total: counted.length + Math.max(0, unreached),
+      met: required.filter(({ isMet }) => isMet).length,
+      total: required.length - undecided.length + uncredited.length,
       isSkipped: isSolo && wasOffered && items.every(({ isSkipped }) => isSkipped),
-      unassessed: items.filter(isUnassessed).length,
+      unassessed: excluding(undecided, uncredited).filter(wasAttempted).length,
+      uncredited,
       items,
     };
   });
 }
 
-const isStartedTopic = (item: ReviewItem): boolean => isDeepDive(item) && !item.isSkipped;
+/** Returns the item IDs of the planned topics that the interview didn't reach. An extra topic stands in for one. */
+function findUnreachedTopics(all: readonly ReviewItem[], recording: Recording): readonly string[] {
+  const planned = plannedTopics(recording).map(({ id }) => deepDiveStep(id));
+  const started = idsOf(all.filter((item) => isDeepDive(item) && !item.isSkipped));
+  return excluding(planned, started).slice(0, Math.max(0, planned.length - started.length));
+}
 
 /** Leaving an estimate blank or picking an unlisted approach is in the total, so that neither beats an honest miss. */
-function isCounted(item: ReviewItem): boolean {
-  if (isOptional(item)) return false;
-  if (item.isMet !== null) return true;
+function earnsNothing(item: ReviewItem): boolean {
   return item.cause === unlistedCause || isPending(item) || (item.kind === "number" && item.isSkipped === true);
 }
 
-function isUnassessed(item: ReviewItem): boolean {
-  if (item.isMet !== null || item.isSkipped || isOptional(item)) return false;
-  return item.kind !== "condition" || isPending(item);
-}
+const wasAttempted = ({ kind, isSkipped }: ReviewItem): boolean => !isSkipped && kind !== "condition";
 
 /** Returns "2 of 3", "Skipped", or "Not assessed". */
 export function formatScore({ met, total, isSkipped }: AreaScore): string {

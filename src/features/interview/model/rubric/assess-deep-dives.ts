@@ -42,7 +42,7 @@ function checkAnswers(recording: Recording, round: Round, dive: DeepDive): Check
   if (isUnlisted(approach))
     return {
       isMet: null,
-      evidence: "You chose “Something else”, which Plimsoll can't assess.",
+      evidence: "You chose “Something else”, which earns no credit, even with a right follow-up.",
       advice: "Compare your own approach with the model answer.",
       cause: unlistedCause,
     };

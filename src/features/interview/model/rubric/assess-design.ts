@@ -122,6 +122,7 @@ export function assessFailure(recording: Recording, round: Round, thrown: Thrown
     from: "senior",
     title: curveball.says,
     source: "computed",
+    isUnhandled: survival.isMet === false,
     isMet: allMet([survival, prediction ?? survival]),
     evidence: joinNonEmpty([prediction?.isMet ? "Your prediction was right." : prediction?.evidence, outcome], " "),
     advice: survival.isMet && question ? `Compare your prediction with the result: ${question.asked.worked}` : repair,

@@ -21,6 +21,8 @@ export interface ReviewItem extends Assessment {
    * - `highest`: required, and already at the top level.
    */
   readonly standing: "wanted" | "highest" | "beyond" | "given";
+  /** True for a failure event that the design never survived. */
+  readonly isUnhandled?: boolean;
   /** True if missing this item rules out mid level. */
   readonly capsLevel?: boolean;
 }

@@ -128,7 +128,8 @@ describe("areas", () => {
     );
     for (const attempt of [hidden, admitted]) expect(attempt && scoresOf(attempt)).toContain("Follow-ups 2 of 3");
     const { areas, nextSteps } = textbook.summarize(appendDeepDive(survived, unlisted, right));
-    expect(areas.at(-1)?.unassessed).toBe(1);
+    expect(areas.at(-1)).toMatchObject({ met: 0, total: 3, unassessed: 0 });
+    expect(areas.at(-1)?.uncredited).toEqual(areas.at(-1)?.items);
     expect(nextSteps.find(({ why }) => why.includes("Something else"))?.where).toBe(dives[0]?.title);
   });
 

@@ -3,7 +3,7 @@ import { startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { promptQuestion } from "../questions/prompt-question.ts";
 import { type Topic, topics } from "../questions/question.ts";
 import { topicQuestions } from "../round/topics.ts";
-import { matchTopics, replyTo } from "./match-topics.ts";
+import { matchTopics, repliesTo, replyTo } from "./match-topics.ts";
 
 const tickets = await startCurrentRecording("ticket-booking");
 
@@ -26,6 +26,15 @@ test.each(["Is there a budget to stay within?", "Which font do you like?", "???"
     expect(replyTo(text, tickets)).toEqual({ type: "assumption", text });
   },
 );
+
+test.each<[string, readonly Topic[]]>([
+  ["What latency and availability do we need?", ["availability", "latency"]],
+  ["How many customers and couriers are there?", ["users"]],
+  ["Can a restaurant reject an order?", ["scope"]],
+])("“%s” gets each fact that it asks for", async (text, expected) => {
+  const replies = repliesTo(text, await startCurrentRecording("food-delivery"));
+  expect(replies.map((reply) => reply.type === "topic" && reply.topic).toSorted()).toEqual(expected);
+});
 
 test("a fact's keywords match wording that its text lacks", () => {
   const match = (keywords: string) =>

@@ -155,6 +155,20 @@ export function replyTo(text: string, recording: Recording): InterviewEventData 
   return sentence ? { type: "message", text: sentence, isAutomatic: true } : { type: "assumption", text };
 }
 
+/** Also answers the other topics that a question names, as in "What latency and availability do we need?" */
+export function repliesTo(text: string, recording: Recording): readonly InterviewEventData[] {
+  const reply = replyTo(text, recording);
+  const clauses = text.split(/ and |[,?] /);
+  if (reply.type !== "topic" || clauses.length === 1) return [reply];
+  const named = clauses.flatMap((clause) =>
+    matchTopics(clause, recording.question)
+      .slice(0, 1)
+      .filter((topic) => countTerms(vocabulary[topic].strong, tokenize(clause)) > 0),
+  );
+  const others = knownTopics(recording).filter((topic) => topic !== reply.topic && named.includes(topic));
+  return [reply, ...others.slice(0, maxMatches - 1).map((topic) => ({ type: "topic", topic }) as const)];
+}
+
 /** Returns the topics that the question has an answer for. */
 export const knownTopics = (recording: Recording): readonly Topic[] =>
   topics.filter((topic) => answerForTopic(topic, recording.question, specOf(recording)) !== null);

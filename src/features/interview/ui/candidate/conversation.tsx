@@ -4,6 +4,7 @@ import { changePaneLayout, sideBySideQuery } from "#src/editor/shared/pane-layou
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
+import { isRiskQuestion } from "#src/features/interview/model/conversation/gap-question.ts";
 import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
@@ -11,15 +12,14 @@ import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/
 import type { Round } from "#src/features/interview/model/round/interview-round.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { topicTitles } from "#src/features/interview/model/round/topics.ts";
-import { knownTopics, replyTo } from "#src/features/interview/model/steps/match-topics.ts";
+import { knownTopics, repliesTo } from "#src/features/interview/model/steps/match-topics.ts";
 import { parseEstimate } from "#src/features/interview/model/steps/parse-estimate.ts";
 import { Bubble, Choices, Replies } from "../conversation/bubbles.tsx";
 import { Composer } from "../conversation/composer.tsx";
 import { Transcript } from "../conversation/transcript.tsx";
 import { CurveballStatus } from "../curveball/curveball-status.tsx";
 import { DesignChecks } from "../design-step/design-checks.tsx";
-import { UnusedConnections } from "../design-step/unused-connections.tsx";
-import { useInterview, useLog } from "../interview-context.ts";
+import { useEvaluation, useInterview, useLog, useRouteQuestion } from "../interview-context.ts";
 import { GapStatus } from "./gap-status.tsx";
 import { HintButton } from "./hint-button.tsx";
 import { PhasePrompt } from "./phase-prompt.tsx";
@@ -32,16 +32,25 @@ export function Conversation(): ReactElement {
   const typed = open?.answer.type === "choice" ? null : open;
   const coversCanvas = !useMedia(sideBySideQuery);
   const thrown = findActiveCurveball(round);
+  const { isFresh } = useEvaluation();
+  const routeQuestion = useRouteQuestion();
+  // A new connection needs no route if the failure's check accepts it as a repair.
+  const unused = thrown === null || isFresh ? routeQuestion : undefined;
+  const isFree = open === null && unused === undefined;
 
   function ask(text: string): void {
-    const reply = round.isLed ? null : replyTo(text, recording);
+    const replies = round.isLed ? [] : repliesTo(text, recording);
     // The other replies contain the question.
-    if (reply === null || reply.type === "message") log.add({ type: "message", text });
-    if (reply !== null) log.add(reply);
+    if (replies.every(({ type }) => type === "message")) log.add({ type: "message", text });
+    for (const reply of replies) log.add(reply);
   }
 
   function send(text: string): string | null {
     const isQuestion = /^[^.!\n]*[?？]$/.test(text) && /^\D/.test(text);
+    if (gap !== null && !isQuestion && isRiskQuestion(gap)) {
+      log.add({ type: "answered", asked: gap.id, value: text });
+      return null;
+    }
     if (gap !== null && !isQuestion) {
       log.add({ type: "message", text });
       log.add({
@@ -67,12 +76,11 @@ export function Conversation(): ReactElement {
     <>
       <Transcript>
         {!round.isLed && <TopicPicker key={round.inquiries[0]?.seq} />}
-        {typed !== null && !round.isLed && <UnusedConnections />}
         {open !== null && <AnswerControls key={open.id} question={open} />}
-        {open === null && <DesignChecks />}
-        {open === null && thrown !== null && <CurveballStatus thrown={thrown} />}
-        {gap !== null && <GapStatus asked={gap} />}
-        {open === null && gap === null && thrown === null && !round.isLed && <PhasePrompt />}
+        {open === null && <DesignChecks unused={unused} />}
+        {isFree && thrown !== null && <CurveballStatus thrown={thrown} />}
+        {isFree && gap !== null && <GapStatus asked={gap} />}
+        {isFree && gap === null && thrown === null && !round.isLed && <PhasePrompt />}
         {coversCanvas && (
           <Replies>
             <Button onClick={() => changePaneLayout({ isRightFolded: true })}>Show canvas</Button>

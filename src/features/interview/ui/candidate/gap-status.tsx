@@ -3,6 +3,7 @@ import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { checkGap, type GapVerdict } from "#src/features/interview/model/conversation/gap-question.ts";
 import { needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
 import type { FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useEvaluation, useInterview, usePaths } from "../interview-context.ts";
@@ -40,5 +41,6 @@ function useVerdict(asked: FollowUpQuestion): GapVerdict {
   if (isUnconfirmed) return { isClosed: false, text: "Confirm the changed route to check your fix." };
   if (!isFresh) return { isClosed: false, text: "Checking your design…" };
   if (evaluation === null) return { isClosed: false, text: `Couldn't evaluate the design: ${failure}.` };
+  if (openQuestionOf(evaluation)) return { isClosed: false, text: "Answer the question above to check your fix." };
   return checkGap(evaluation, asked, recording, round);
 }

@@ -1,10 +1,11 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useState } from "react";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { locateProblem } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import type { RouteQuestion } from "#src/features/interview/model/conversation/route-question.ts";
 import {
   confirmPathEvent,
   needsConfirmation,
@@ -18,23 +19,42 @@ import { RoleQuestions } from "./role-questions.tsx";
 import { RouteList } from "./route-list.tsx";
 import { UnusedConnections } from "./unused-connections.tsx";
 
-/** Asks the candidate to confirm how the diagram was read: its routes and stores, and then any unclear role or rate. */
-export function DesignChecks(): ReactElement {
+interface DesignChecksProps {
+  /** The question about an unused connection, if it's due. */
+  readonly unused: RouteQuestion | undefined;
+}
+
+/** Asks how to read the diagram, one question at a time: unused connections, routes and stores, then roles and rates. */
+export function DesignChecks({ unused }: DesignChecksProps): ReactElement {
   const { round } = useInterview();
   const paths = usePaths();
+  // A route that's settled stops following the diagram, so the questions wait until the diagram is done.
+  const [isDone, setIsDone] = useState(false);
   const pending = paths.filter(needsConfirmation);
   const isDrawing = round.phase === "draw";
   if (round.isLed || round.phase === "ask") return <DiagramError />;
+
+  function nextQuestion(): ReactElement {
+    if (unused && (isDone || !isDrawing)) return <UnusedConnections {...unused} />;
+    if (!isDrawing && pending.length === 0) return <RoleQuestions />;
+    return <RouteConfirmation paths={isDrawing ? paths : pending} onDone={unused && (() => setIsDone(true))} />;
+  }
+
   return (
     <>
       <DiagramError />
-      {pending.length === 0 && paths.some(({ path }) => path !== null) && <UnusedConnections />}
-      {isDrawing || pending.length > 0 ? <RouteQuestion paths={isDrawing ? paths : pending} /> : <RoleQuestions />}
+      {nextQuestion()}
     </>
   );
 }
 
-function RouteQuestion({ paths }: { readonly paths: readonly PathState[] }): ReactElement {
+interface RouteConfirmationProps {
+  readonly paths: readonly PathState[];
+  /** Set if questions about unused connections must come before the confirmation. */
+  readonly onDone: (() => void) | undefined;
+}
+
+function RouteConfirmation({ paths, onDone }: RouteConfirmationProps): ReactElement {
   const { log, recording } = useInterview();
   const session = useSessionCommands();
   const pending = paths.filter(needsConfirmation);
@@ -42,6 +62,8 @@ function RouteQuestion({ paths }: { readonly paths: readonly PathState[] }): Rea
     recording.question.kind === "repair"
       ? "Find the cause, and change the design to prevent it."
       : "Draw a high-level design that serves each request.";
+
+  const confirmLabel = pending.length > 0 ? "Confirm and continue" : "Start deep dives";
 
   function confirm(): void {
     for (const { journey } of pending) log.add(confirmPathEvent(session.getDesign(), journey));
@@ -60,8 +82,8 @@ function RouteQuestion({ paths }: { readonly paths: readonly PathState[] }): Rea
       {paths.every(({ path }) => path !== null) && <PlacementList />}
       {paths.some(({ path }) => path !== null) && (
         <Replies>
-          <Button variant="primary" onClick={confirm}>
-            {pending.length > 0 ? "Confirm and continue" : "Start deep dives"}
+          <Button variant="primary" onClick={onDone ?? confirm}>
+            {onDone ? "Done drawing" : confirmLabel}
           </Button>
         </Replies>
       )}

@@ -41,7 +41,7 @@ export function PastInterviews({ interviews, hrefOf, onRemove }: PastInterviewsP
       <ul>
         {interviews.slice(0, showsAll ? interviews.length : initialCount).map((interview) => {
           const { id, question } = interview.recording;
-          const about = describeInterview(interview.recording);
+          const about = describeInterview(interview.recording, interview.elapsedMs);
           return (
             <li key={id}>
               <a href={hrefOf(interview, "review")}>

@@ -1,4 +1,4 @@
-import { type LucideIcon, Siren, Target, Unplug, Wrench } from "lucide-react";
+import { type LucideIcon, Siren, Target, Wrench } from "lucide-react";
 import { type ReactElement, useTransition } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { findById, groupBy } from "#src/core/util/collections.ts";
@@ -18,7 +18,6 @@ export interface ExerciseListProps {
 }
 
 const tasks: Readonly<Record<Exercise["type"], { readonly Icon: LucideIcon; readonly text: string }>> = {
-  drill: { Icon: Unplug, text: "Failure drill: predict an outage's impact" },
   goal: { Icon: Target, text: `Goal: handle ${exerciseGoal.amount}× peak load` },
   repair: { Icon: Wrench, text: repairGroup },
   "on-call": { Icon: Siren, text: "On call: find an incident's cause" },

@@ -79,7 +79,7 @@ test("a question starts with the chosen duration, at its level that's nearest to
 });
 
 test("the last result shows in its question's row, and its miss decides the suggestion", async () => {
-  const attempt = { recording: await startRecording("chat"), me: "candidate", boardId: null, elapsedMs: 0 };
+  const attempt = { recording: await startRecording("chat"), me: "candidate", boardId: null, elapsedMs: 450_000 };
   const weakness = { dimension: "reasons", concept: "replication", reason: "You missed “Failover” in Chat app." };
   const scored = (met: number): StoredInterview => ({
     ...attempt,
@@ -88,6 +88,7 @@ test("the last result shows in its question's row, and its miss decides the sugg
   });
   await openPractice([scored(17), scored(9)]);
   await expectText(screen.getByLabelText("Suggested question"), /You missed “Failover” in Chat app.*Replication/);
+  await expectText(await find("region", "Your interviews"), /· 7 min/);
   await search("whatsapp");
   expect(await find("link", "Last result: Diagram 17 of 18")).toHaveAttribute("href", "#review/chat");
 });
@@ -96,6 +97,7 @@ test("an exercise starts in one click, and a repair question takes the shortest 
   const { onExercise, expectStart } = await openPractice();
   await userEvent.click(screen.getByText("Five-minute practice"));
   const replication = within(await find("region", "Replication"));
+  expect(replication.queryByRole("button", { name: /Failure drill/ })).toBeNull();
   await userEvent.click(replication.getByRole("button", { name: /Goal: handle 3× peak load/ }));
   await waitFor(() =>
     expect(onExercise).toHaveBeenCalledWith(expect.objectContaining({ name: "Primary with read replicas" }), "goal"),

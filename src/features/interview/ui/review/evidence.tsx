@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { areaTitles, formatTally } from "#src/features/interview/model/rubric/areas.ts";
+import { type Area, areaTitles, formatTally } from "#src/features/interview/model/rubric/areas.ts";
 import { isDeepDive, isOptional, type ReviewItem } from "#src/features/interview/model/rubric/review-item.ts";
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { CheckList } from "../condition-results.tsx";
@@ -15,14 +15,15 @@ interface EvidenceProps {
   readonly onShow: (item: ReviewItem) => void;
 }
 
-function describeAside(item: ReviewItem): string {
+function describeAside(item: ReviewItem, { uncredited }: Area): string {
+  if (uncredited.includes(item)) return item.isSkipped ? "Skipped, no credit" : "No credit";
   if (isDeepDive(item)) return item.isSkipped ? "Not asked" : "Show answers";
   return isOptional(item) ? "Optional" : "";
 }
 
 export function Evidence({ summary, isReplay, onShow }: EvidenceProps): ReactNode {
-  const toRow = (item: ReviewItem): ReviewItem & { aside: string } =>
-    isReplay ? { ...item, aside: item.when } : { ...item, supposed: [], aside: describeAside(item) };
+  const toRow = (item: ReviewItem, area: Area): ReviewItem & { aside: string } =>
+    isReplay ? { ...item, aside: item.when } : { ...item, supposed: [], aside: describeAside(item, area) };
   const areas = summary.areas.filter(({ items }) => items.length > 0);
   return areas.map((area) => (
     <details
@@ -34,7 +35,7 @@ export function Evidence({ summary, isReplay, onShow }: EvidenceProps): ReactNod
       <summary>
         {areaTitles[area.id]} <small>{formatTally(area)}</small>
       </summary>
-      <CheckList rows={area.items.map(toRow)} onShow={onShow}>
+      <CheckList rows={area.items.map((item) => toRow(item, area))} onShow={onShow}>
         {(item) => (
           <>
             <ItemDetails {...item} />

@@ -60,7 +60,7 @@ function LevelChoice({ given }: { readonly given: GivenLevel | undefined }): Rea
         options={levelOptions}
         onChange={(level) => log.add(levelEvent(level === "none" ? null : level))}
       />
-      <small>The candidate sees it once you share the full question or send an export.</small>
+      <small>The candidate sees it if you send them an export.</small>
     </div>
   );
 }

@@ -42,6 +42,7 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
   const session = useSessionCommands();
   const [isExporting, setExporting] = useState(false);
   const recording = useReviewState((state) => state.recording);
+  const endMs = useReviewState((state) => state.endMs);
   const isFinished = useReviewState(({ round }) => round.endedAtMs !== null);
   const reviewActions = useMemo(() => {
     const action = (id: string, name: string, run: () => unknown, ...shortcuts: string[]): Action => ({
@@ -104,7 +105,7 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
   const menuActionIds = ["open-moment", "good-answer", "other-side", "compare-marks", "-", "theme", "help", "home"];
   return (
     <InterviewHeader
-      subtitle={`${describeInterview(recording)}${isFinished ? "" : " · unfinished"}`}
+      subtitle={`${describeInterview(recording, endMs)}${isFinished ? "" : " · unfinished"}`}
       onHome={commands.home}
     >
       {view === "replay" && <Button onClick={reviewActions.moment.run}>{reviewActions.moment.name}</Button>}
