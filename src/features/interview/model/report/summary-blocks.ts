@@ -33,7 +33,7 @@ export function evidenceBlocks(summary: InterviewSummary): Blocks {
   const sections = summary.areas.flatMap((area) => {
     const rows = area.items.map((item) => [
       item.title,
-      formatResult(item.isMet),
+      area.uncredited.includes(item) ? "No credit" : formatResult(item.isMet),
       item.isMet === null ? "" : sourceLabels[item.source],
       item.when,
       item.evidence.replaceAll("\n", " "),
