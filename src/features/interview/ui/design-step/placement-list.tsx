@@ -1,10 +1,10 @@
 import { type ReactElement, useMemo, useRef, useState } from "react";
 import { nodeNames } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { listPlacements } from "#src/features/interview/model/evaluation/confirmations.ts";
-import { type Placement, possibleHolders } from "#src/features/interview/model/evaluation/entities/place-entities.ts";
+import { listHolderChoices } from "#src/features/interview/model/evaluation/entities/list-holder-choices.ts";
+import type { Placement } from "#src/features/interview/model/evaluation/entities/place-entities.ts";
 import { placementId } from "#src/features/interview/model/questions/question-entities.ts";
 import { Bubble, Choices } from "../conversation/bubbles.tsx";
 import { useInterview, useLog } from "../interview-context.ts";
@@ -28,13 +28,14 @@ export function PlacementList(): ReactElement | null {
   );
 }
 
-function PlacementRow({ entity, holders, isAnswered }: Placement): ReactElement {
+function PlacementRow(placement: Placement): ReactElement {
+  const { entity, holders, isAnswered } = placement;
   const log = useLog();
   const design = useDesign();
   const [isOpen, setIsOpen] = useState(false);
   const toggle = useRef<HTMLButtonElement>(null);
   const question = `Where do the ${entity.plural} live?`;
-  const stores = unique([...possibleHolders(design, entity), ...holders]);
+  const stores = listHolderChoices(design, placement);
 
   function choose(index: number): void {
     const nodes = stores.slice(index, index + 1);
@@ -52,7 +53,12 @@ function PlacementRow({ entity, holders, isAnswered }: Placement): ReactElement 
       {isOpen && (
         <div>
           <p>{question}</p>
-          <Choices label={question} options={nodeNames(design, stores)} onChoose={choose} />
+          <Choices
+            label={question}
+            options={nodeNames(design, stores)}
+            selected={[...holders.keys()]}
+            onChoose={choose}
+          />
         </div>
       )}
     </li>

@@ -303,7 +303,11 @@ function suggestHolders(
   const best = rules.map((rule) => eligible.filter(rule)).find(({ length }) => length > 0) ?? [];
   const nodes = best.map(({ node }) => node);
   const inStores = nodes.filter(({ id }) => holdsData(design, id));
-  if (best.some(({ contents }) => contents === "named")) return idsOf(nodes);
+  if (best.some(({ contents }) => contents === "named")) {
+    // Beside a store, a broker or a worker only passes the records on.
+    const hasStore = nodes.some(({ id }) => isIn(design, id, "store", "cache"));
+    return idsOf(nodes.filter(({ id, kind }) => !hasStore || !(kind === "worker" || isIn(design, id, "broker"))));
+  }
   const byType = types.map((type) => nodes.filter((node) => fillsAny(design, node, [type])));
   return idsOf([...byType, inStores].find(({ length }) => length > 0) ?? nodes);
 }
