@@ -51,10 +51,14 @@ test("a surge states the count that it uses, until the candidate types a higher 
   expect(after("final", "auth service x20").found).not.toContain("Auth service from");
 });
 
-const ball = "payments-down";
-const thrown = appendSteps(recording, ...throwCurveballEvents(eventOf(ball), roundOf([])));
+const outageId = "payments-down";
+const thrown = appendSteps(recording, ...throwCurveballEvents(eventOf(outageId), roundOf([])));
 const drawn = appendDrawing(thrown, "payment service -> adyen");
-const accepted = appendSteps(drawn, { type: "recovered", ball, sinceMs: 0 }, { type: "over", ball });
+const accepted = appendSteps(
+  drawn,
+  { type: "recovered", ball: outageId, sinceMs: 0 },
+  { type: "over", ball: outageId },
+);
 const outage = "Stripe outage takes down Place an order";
 
 function analyzeFinal(one: Recording) {
@@ -63,7 +67,7 @@ function analyzeFinal(one: Recording) {
 }
 
 test("only an accepted repair becomes a fallback, and a later addition doesn't", () => {
-  const { risks } = analyzeFinal(appendSteps(drawn, { type: "over", ball })).report;
+  const { risks } = analyzeFinal(appendSteps(drawn, { type: "over", ball: outageId })).report;
   expect(risks.map(({ title }) => title)).toContain(outage);
   const { edges } = analyzeFinal(appendDrawing(accepted, "payment service -> twilio")).design;
   const fallbacks = [...edges.values()].filter(({ settings }) => settings?.["condition"] === "fallback");
