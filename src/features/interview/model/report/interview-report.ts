@@ -4,7 +4,8 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/listed-risks.ts";
-import { ascending, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
+import { ascending, idsOf, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
@@ -28,6 +29,7 @@ import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, analyzeForEvaluation } from "../evaluation/analyzed-design.ts";
 import { confirmationsOf, repairsOf } from "../evaluation/confirmations.ts";
 import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
+import { hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay } from "../recording/replay.ts";
@@ -102,6 +104,7 @@ export function buildInterviewReport({
       heading(2, "Final design"),
       ...text(analysis.headline),
       ...text(final === null ? "" : describeResizing(final, final.design.nodes.keys())),
+      ...text(final === null ? "" : describeStandbys(final.design)),
       ...text(describeRequirementChanges(round)),
       { type: "pictures", items: [render(endMs, "Final design")] },
       ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
@@ -121,6 +124,11 @@ export function buildInterviewReport({
       ),
     ],
   };
+}
+
+function describeStandbys(design: Design): string {
+  const names = nodeNames(design, idsOf([...design.nodes.values()].filter(hasAssumedStandby)));
+  return names.length === 0 ? "" : `The analysis assumes a standby for ${joinWithAnd(names)}.`;
 }
 
 const svgOptions = { theme: "page", withSource: false, isExpanded: true } as const;

@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
+import { appendSteps } from "#tests/support/interview/recording.ts";
+import { analyzeRecording } from "../evaluation/analyze-recording.ts";
+import { buildInterviewReport } from "./interview-report.ts";
+
+test("the report names the standbys that its diagram only assumes", async () => {
+  const started = await startCurrentRecording("food-delivery");
+  const drawn = appendDrawing(
+    appendSteps(started, { type: "phase", phase: "draw" }),
+    `Customers -> lb -> api gateway -> auth service, menu service
+    auth service -> session cache, users db
+    menu service -> menu db (2 replicas)`,
+  );
+  const recording = confirmAllPaths(drawn);
+  const report = buildInterviewReport({ recording, analysis: analyzeRecording(recording), comparison: null });
+  expect(JSON.stringify(report.blocks)).toContain("The analysis assumes a standby for Users DB.");
+});
