@@ -12,7 +12,7 @@ import { mergeByCause } from "#src/features/interview/model/rubric/review-item.t
 import styles from "./interview.module.css";
 import { useEvaluation, useInterview } from "./interview-context.ts";
 
-export function ResultIcon({ passed }: { readonly passed: boolean | null }) {
+function ResultIcon({ passed }: { readonly passed: boolean | null }) {
   const [Icon, name] = passed === null ? [Minus, "Not assessed"] : passed ? [Check, "Met"] : [X, "Not met"];
   return <Icon className={styles["sign"]} role="img" aria-label={`${name}:`} data-holds={passed} />;
 }
