@@ -29,7 +29,6 @@ test.each([
   ["users reads 1000/s -> bff -> tracks 60%, lists 35%; bff ~> kafka: 20%", "bff", "tracks", 600],
   ["users reads 1k/s -> api -> token cache 99%, auth db 50 ms", "api", "auth db", 10],
   ["users reads 1000/s -> api -> redis 90%, session cache, postgres", "api", "postgres", 100],
-  ["users reads 1000/s -> auth service -> session cache, users db", "auth service", "users db", 200],
   ["users reads 1000/s -> cloudfront -> s3, api", "cloudfront", "api", 500],
   ["tenant admins 1000/s -> gateway -> billing api -> plan cache, billing db, queue", "billing api", "queue", 100],
   ["editors 5/s -> api -> postgres; readers 1000/s -> api -> redis", "api", "postgres", 205],

@@ -1,30 +1,17 @@
 import { userSettings } from "#src/core/design/guesses.ts";
-import { type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import type { SketchEdge, SketchNode } from "../sketch.ts";
 import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 
 export const separateData: Tokens = tokenize(
   "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
 );
 
-const credentials = tokenize("session token");
-
-/** An authentication service looks for a session in its cache, and reads its database only if it finds none. */
-function cachesCredentials({ source, target }: SketchEdge): boolean {
-  return (
-    source.kind === "authentication-service" &&
-    hasAny(target.name, credentials) &&
-    source.outgoing.some((call) => takesQueries(call.target))
-  );
-}
-
 /** Whether a cache has its own data, and not copies of a database's. An explicit hit rate outranks its name. */
-export function holdsSeparateData(edge: SketchEdge, hasExplicitMiss = false): boolean {
-  const { target, label, record } = edge;
+export function holdsSeparateData({ target, label, record }: SketchEdge, hasExplicitMiss = false): boolean {
   if (hasUserHitRate(target)) return false;
   // Every request calls a cache by default, so "always" means that requests require it.
   const isRequired = !hasExplicitMiss && userSettings(record)["condition"] === "always";
-  const isNamed = hasAny(target.name, separateData) || hasAny(label, separateData);
-  return isRequired || (isNamed && !cachesCredentials(edge));
+  return isRequired || hasAny(target.name, separateData) || hasAny(label, separateData);
 }
 
 export function hasUserHitRate({ record }: SketchNode): boolean {
