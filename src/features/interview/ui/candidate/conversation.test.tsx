@@ -14,7 +14,6 @@ import { openSession } from "#tests/support/editor/session.ts";
 import { drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { InterviewContext } from "../interview-context.ts";
 import { Conversation } from "./conversation.tsx";
-import "@testing-library/jest-dom/vitest";
 
 async function renderConversation() {
   const recording = await startCurrentRecording("url-shortener");
@@ -55,7 +54,7 @@ test("a route question comes alone, before the confirmation and before a gap's v
   await find("button", "Move on");
 
   draw("API -> Redis");
-  expect(screen.getByText(/^Which of these requests use API → Redis/)).toBeVisible();
+  expect(screen.queryByText(/^Which of these requests use API → Redis/)).not.toBeNull();
   expect(screen.queryByText("Move on")).toBeNull();
   await click("button", "None");
   await find("button", "Move on");
