@@ -1,3 +1,4 @@
+import "@testing-library/jest-dom/vitest";
 import { type ByRoleMatcher, configure, waitFor, within } from "@testing-library/dom";
 import { userEvent } from "@testing-library/user-event";
 import { expect } from "vitest";

@@ -54,7 +54,7 @@ test("a route question comes alone, before the confirmation and before a gap's v
   await find("button", "Move on");
 
   draw("API -> Redis");
-  expect(screen.queryByText(/^Which of these requests use API → Redis/)).not.toBeNull();
+  expect(screen.getByText(/^Which of these requests use API → Redis/)).toBeVisible();
   expect(screen.queryByText("Move on")).toBeNull();
   await click("button", "None");
   await find("button", "Move on");
