@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
-import { findAskedGap } from "#src/features/interview/model/conversation/gap-question.ts";
+import { findQuestionGap } from "#src/features/interview/model/conversation/gap-question.ts";
 import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { deepDiveIdOf } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDiveHints, deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
@@ -51,7 +51,7 @@ export async function nextHint(
   };
   const evaluation = await engine.call("look", { ...request, confirmations });
   if (!evaluation.ok) return `Couldn't evaluate the design: ${evaluation.problem}.`;
-  const gap = asked && findAskedGap(evaluation.value, asked);
+  const gap = asked && findQuestionGap(evaluation.value, asked);
   // An undecided requirement has no hints of its own.
   if (gap && gap.condition?.result.holds !== null) return nextOf(gapHints(recording, gap), round, asked.text);
   const hints = findDesignHints({ recording, evaluation: evaluation.value, paths }, round);

@@ -58,7 +58,7 @@ export function describeNoGap({ conditions }: DiagramFindings, { question, level
 }
 
 /** Returns a question's gap as it stands now, or undefined if it's closed. An undecided requirement stays open. */
-export function findAskedGap({ conditions, risks }: DiagramFindings, asked: FollowUpQuestion): Gap | undefined {
+export function findQuestionGap({ conditions, risks }: DiagramFindings, asked: FollowUpQuestion): Gap | undefined {
   const open = conditions.filter(({ result }) => result.holds !== true).map(conditionGap);
   return [...open, ...risks].find((gap) => questionIdOf(gap) === asked.id);
 }
@@ -76,7 +76,7 @@ export function checkGap(
   round: Round,
 ): GapVerdict {
   const stillOpen = (text: string): GapVerdict => ({ isClosed: false, text });
-  const gap = findAskedGap(findings, asked);
+  const gap = findQuestionGap(findings, asked);
   if (gap !== undefined) {
     const problem = describeGap(gap, recording);
     const isEdited = isEditedSinceQuestion(recording);

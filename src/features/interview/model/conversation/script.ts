@@ -3,7 +3,7 @@ import { isPrediction, mainEventCount } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf, deepDiveProgress, proseQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf, hasBranches } from "../deep-dives/deep-dive-state.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
-import { timesAsked } from "../recording/earlier-attempts.ts";
+import { timesPrompted } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type FollowUpQuestion, isGapQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
@@ -20,7 +20,7 @@ const rounds = Array.from({ length: mainEventCount }, (_, index) => index);
 const topicsPerAttempt = 2;
 
 const leastSeenTopics = (recording: Recording): readonly DeepDive[] =>
-  deepDivesOf(recording.question).toSorted(ascending(({ prompt }) => timesAsked(recording, prompt)));
+  deepDivesOf(recording.question).toSorted(ascending(({ prompt }) => timesPrompted(recording, prompt)));
 
 /** Returns the topics that the interviewer raises unasked. An older recording has three, in the authored order. */
 export const plannedTopics = (recording: Recording): readonly DeepDive[] =>

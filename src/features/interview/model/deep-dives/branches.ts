@@ -2,7 +2,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
-import { timesAsked } from "../recording/earlier-attempts.ts";
+import { timesPrompted } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type FollowUpQuestion, formatCandidateAnswer, probeIdOf } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
@@ -103,7 +103,7 @@ function followUpQuestion(
   const approach = dive.options.find(({ name }) => name === approachName);
   // The topic's own follow-up suits any approach, so it replaces one that an earlier attempt had.
   const branches = [approach?.followUp, dive.followUp].filter((one) => one !== undefined);
-  const branch = minBy(branches, ({ asks }) => timesAsked(recording, asks));
+  const branch = minBy(branches, ({ asks }) => timesPrompted(recording, asks));
   if (branch === undefined) return null;
   const choices = shuffle([branch.right, ...branch.wrong], recording.id);
   return {

@@ -13,7 +13,7 @@ export function listSeen(attempts: readonly Pick<Recording, "events">[]): Requir
   };
 }
 
-export const timesAsked = ({ seenQuestions = [] }: Seen, text: string): number =>
+export const timesPrompted = ({ seenQuestions = [] }: Seen, text: string): number =>
   seenQuestions.filter((seen) => seen === checksum(text)).length;
 
 export const timesThrown = ({ seenCurveballs = [] }: Seen, id: string): number =>

@@ -4,7 +4,7 @@ import { errorFactor, estimateUnitFormats } from "./estimates.ts";
 import type { followUpSchema } from "./event-schema.ts";
 import type { EventOf } from "./events.ts";
 
-/** A question to the candidate, with the answer that was correct when it was asked. */
+/** A question to the candidate, with the answer that was correct at that time. */
 export type FollowUpQuestion = Parsed<typeof followUpSchema>;
 export type ExpectedAnswer = FollowUpQuestion["answer"];
 
