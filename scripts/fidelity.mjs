@@ -31,9 +31,9 @@ process.exitCode = await runSteps([
       checkWith("@biomejs/biome", [
         "check",
         "--write",
-        "src/core/metrics/accuracy/accuracy-table.json",
-        "src/core/metrics/accuracy/hard-cases.json",
-        "src/core/metrics/accuracy/solver-differences.json",
+        "src/analysis/metrics/accuracy/accuracy-table.json",
+        "src/analysis/metrics/accuracy/hard-cases.json",
+        "src/analysis/metrics/accuracy/solver-differences.json",
       ]),
   },
 ]);

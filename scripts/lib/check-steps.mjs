@@ -32,7 +32,7 @@ export const buildStep = { name: "production build", run: build };
 
 const metricSources = [
   "src/core/engine",
-  "src/core/compile",
+  "src/analysis/compile",
   "src/core/results",
   "src/core/design",
   "component-library",

@@ -1,9 +1,9 @@
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import { questionTitle } from "#src/analysis/what-if/saved-questions.ts";
+import { assessOutages } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { questionTitle } from "#src/core/what-if/saved-questions.ts";
-import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { DesignError } from "./design-error.ts";
 import { outagesWithAnswer } from "./options.ts";
 import { combinationsJson, outagesJson } from "./outages-json.ts";

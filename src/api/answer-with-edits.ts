@@ -1,9 +1,9 @@
-import { applyLeadFix } from "#src/core/advice/lead-fix.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
+import { applyLeadFix } from "#src/analysis/advice/lead-fix.ts";
+import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { writeEdit } from "#src/io/write-edit.ts";
 import { leadAnswer } from "./lead-answer.ts";
 import type { Analysis } from "./types.ts";

@@ -1,10 +1,10 @@
-import { noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
+import { noLoadMeetsSlo } from "#src/analysis/metrics/headline-metrics.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatMoney, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { questionsOf } from "#src/io/design-questions.ts";
 import type { Question } from "./types.ts";
 

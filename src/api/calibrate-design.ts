@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { type Calibration, calibrate } from "#src/core/calibration/calibrate.ts";
-import { defaultTargetOf, measuredTargetsOf } from "#src/core/calibration/targets.ts";
-import { unreadField } from "#src/core/compile/results/find-unread.ts";
+import { type Calibration, calibrate } from "#src/analysis/calibration/calibrate.ts";
+import { defaultTargetOf, measuredTargetsOf } from "#src/analysis/calibration/targets.ts";
+import { unreadField } from "#src/analysis/compile/results/find-unread.ts";
 import type { Design } from "#src/core/design/document.ts";
 import {
   type Measurement,

@@ -3,7 +3,7 @@ import {
   formatMetric,
   metricTitles,
   visibleChanges,
-} from "#src/core/calibration/format-comparison.ts";
+} from "#src/analysis/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { targetNameOf } from "#src/core/design/measurements.ts";
 import { nodeName } from "#src/core/design/names.ts";

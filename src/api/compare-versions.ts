@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
+import { compareDesigns } from "#src/analysis/comparison/compare-designs.ts";
+import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { connectionName } from "#src/core/design/names.ts";
-import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";

@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
-import { answerSaved } from "#src/core/advice/questions/answer-saved.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { answerSaved } from "#src/analysis/advice/questions/answer-saved.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { definedFields, findById, runToEnd } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";

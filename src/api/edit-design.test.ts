@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { describeChanges } from "#src/core/comparison/compare-designs.ts";
+import { describeChanges } from "#src/analysis/comparison/compare-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { answerWithEdits } from "./answer-with-edits.ts";
 import { editDesign } from "./edit-design.ts";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { type Format, formats, type TableName } from "#src/io/formats/formats.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { writeDesignText } from "#src/io/live-text/proposals/write-proposals.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { View } from "#src/core/design/views/view.ts";

@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { throwInvalidValue } from "./design-error.ts";
 

@@ -1,5 +1,5 @@
-import { journeySubject, neighborsSubject } from "#src/core/appearance/views/create-view.ts";
-import { diagramOf, isGroup } from "#src/core/appearance/views/view-diagram.ts";
+import { journeySubject, neighborsSubject } from "#src/analysis/appearance/views/create-view.ts";
+import { diagramOf, isGroup } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import { throwInvalidValue } from "./design-error.ts";

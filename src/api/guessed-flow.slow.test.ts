@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
+import { readOtherAnswer } from "#src/analysis/assumptions/questions/other-answer.ts";
+import { confirmFlow } from "#src/analysis/editing/journeys/confirm-flow.ts";
+import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { confirmFlow } from "#src/core/editing/journeys/confirm-flow.ts";
-import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { questionsOf } from "#src/io/design-questions.ts";
 import { privateAccess, publicAccess } from "#src/io/import/evidence.ts";

@@ -1,8 +1,8 @@
-import { describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
-import { guessedFlowOf } from "#src/core/metrics/guessed-flow.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
+import { describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
+import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { Analysis } from "./types.ts";
 
 export function leadAnswer(

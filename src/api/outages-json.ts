@@ -1,12 +1,12 @@
 // Derives the released fields of outage results. Their `failedPerSecond` is an increase, and includes slow requests.
-import { type PreparedAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, solutionAt } from "#src/analysis/compile/analyze.ts";
+import type { Consequence, Interruption } from "#src/analysis/what-if/outage-impact-types.ts";
+import { addedHarmPerSecond, isUnusable, offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { FailureCombinations, HarmfulFailure } from "#src/core/results/what-if-answer.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import type { Consequence, Interruption } from "#src/core/what-if/outage-impact-types.ts";
-import { addedHarmPerSecond, isUnusable, offeredRateOf } from "#src/core/what-if/outcome-change.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 
 export function outagesJson(analysis: PreparedAnalysis, { alreadyDown: _, ...whatIf }: WhatIf) {
   const { journeys } = solutionAt(analysis, whatIf.load).solution;

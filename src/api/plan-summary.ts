@@ -1,7 +1,7 @@
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
+import { describePlan } from "#src/analysis/planning/instances/describe-plan.ts";
+import type { InstancePlan } from "#src/analysis/planning/instances/instance-plan.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
-import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
-import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { text } from "#src/io/report/document.ts";
 import { capacityBlocks } from "#src/io/report/tables/capacity-tables.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
-import { resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
-import { applyScenario, findScenario } from "#src/core/compile/scenario.ts";
+import { compareAllMeasurements, type MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
+import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
+import { resolveNodes } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { applyScenario, findScenario } from "#src/analysis/compile/scenario.ts";
 import type { Design, Problem, Scenario } from "#src/core/design/document.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { fail, type Result } from "#src/core/util/result.ts";

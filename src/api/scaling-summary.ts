@@ -1,16 +1,16 @@
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
-import { formatUnits } from "#src/core/component-api/captions.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
-import { describeScalingPlan, describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
+import { describeScalingPlan, describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
 import type {
   ScalingOptions,
   ScalingPlan,
   ScalingStep,
   SizeRange,
   SizeType,
-} from "#src/core/planning/scaling/scaling-plan.ts";
+} from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { formatUnits } from "#src/core/component-api/captions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";

@@ -1,9 +1,9 @@
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { findProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import { proposalTitle } from "#src/analysis/proposals/proposal-title.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
-import { findProposal } from "#src/core/proposals/proposal-commands.ts";
-import { proposalTitle } from "#src/core/proposals/proposal-title.ts";
 import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import { DesignError, throwInvalidValue } from "./design-error.ts";
 import type { Analysis } from "./types.ts";

@@ -1,10 +1,14 @@
 import { catalog } from "#library/catalog.ts";
+import { defaultRunSeconds } from "#src/analysis/metrics/simulation/default-run-length.ts";
+import { defaultReplications, maxSimulationEvents } from "#src/analysis/metrics/simulation/run-defaults.ts";
+import {
+  type DesignRunReport,
+  planDesignRun,
+  reportDesignRun,
+} from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { MAX_VISITS, TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
-import { defaultRunSeconds } from "#src/core/metrics/simulation/default-run-length.ts";
-import { defaultReplications, maxSimulationEvents } from "#src/core/metrics/simulation/run-defaults.ts";
-import { type DesignRunReport, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import { findValidScenario } from "./prepare.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
-import { type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { type ReportOptions, reportAt } from "#src/analysis/compile/analyze.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { unwrapOrThrow } from "./design-error.ts";
 import { prepareWithScenario } from "./prepare.ts";
 import type { AnalyzeOptions } from "./types.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
+import { clearUnread } from "#src/analysis/editing/journeys/clear-unread.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { verdictBanner } from "#src/io/report/sections/verdict.ts";

@@ -1,12 +1,12 @@
-import { type PreparedAnalysis, solutionAt, solvedDesign } from "#src/core/compile/analyze.ts";
-import { edgeByteRate } from "#src/core/compile/results/edge-reports.ts";
-import { operationRates } from "#src/core/compile/results/operation-rates.ts";
-import { quotaReports } from "#src/core/compile/results/priority-quota-reports.ts";
-import { limitArrivalsOf } from "#src/core/compile/results/rate-limit-report.ts";
+import { type PreparedAnalysis, solutionAt, solvedDesign } from "#src/analysis/compile/analyze.ts";
+import { edgeByteRate } from "#src/analysis/compile/results/edge-reports.ts";
+import { operationRates } from "#src/analysis/compile/results/operation-rates.ts";
+import { quotaReports } from "#src/analysis/compile/results/priority-quota-reports.ts";
+import { limitArrivalsOf } from "#src/analysis/compile/results/rate-limit-report.ts";
+import { withoutIntendedRejections } from "#src/analysis/risks/rules/load-rules.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { SolverNode, SolverReport } from "#src/core/results/solver-report.ts";
-import { withoutIntendedRejections } from "#src/core/risks/rules/load-rules.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";

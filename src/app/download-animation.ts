@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { designFactsOf } from "#src/core/appearance/card-facts.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";

@@ -1,5 +1,5 @@
 import { Suspense } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { planSettingsSlice, scalingBlockerSlice, useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";

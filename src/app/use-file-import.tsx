@@ -1,8 +1,8 @@
 import { Fragment, type ReactElement, type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { chooseFiles } from "#src/editor/widgets/choose-files.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";

@@ -1,10 +1,10 @@
 import { basename } from "node:path";
+import { isMatch } from "#src/analysis/calibration/format-comparison.ts";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration, formatReadings } from "#src/api/calibration-summary.ts";
 import { DesignError } from "#src/api/design-error.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
-import { isMatch } from "#src/core/calibration/format-comparison.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";

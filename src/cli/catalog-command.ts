@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import { serializeKind, serializeSetting } from "#src/api/serialize-kind.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
 
 /**

@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
+import { compareProposals } from "#src/analysis/advice/options/compare-proposals.ts";
+import { findIdledNodes } from "#src/analysis/comparison/comparison-headline.ts";
+import { maxComparedOptions, type OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { today } from "#src/api/options.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { compareProposals } from "#src/core/advice/options/compare-proposals.ts";
-import { findIdledNodes } from "#src/core/comparison/comparison-headline.ts";
-import { maxComparedOptions, type OptionComparison } from "#src/core/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
 import {

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { compareDesigns } from "#src/analysis/comparison/compare-designs.ts";
+import { findIdledNodes } from "#src/analysis/comparison/comparison-headline.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
-import { findIdledNodes } from "#src/core/comparison/comparison-headline.ts";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { unique } from "#src/core/util/collections.ts";

@@ -1,22 +1,22 @@
 import { catalog } from "#library/catalog.ts";
-import { formatSubject } from "#src/api/prepare.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { spreadZones } from "#src/analysis/compile/resolve/zone-losses.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import {
   type ChecklistItem,
   checklistOf,
   checklistTitles,
   countOpenQuestions,
-} from "#src/core/what-if/drill/checklist.ts";
-import { buildDrill, type Drill, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
-import { isNodeOutage, type Outage } from "#src/core/what-if/outage.ts";
-import { assessOutages } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/drill/checklist.ts";
+import { buildDrill, type Drill, userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
+import { formatOutageName } from "#src/analysis/what-if/format-what-if.ts";
+import { isNodeOutage, type Outage } from "#src/analysis/what-if/outage.ts";
+import { assessOutages } from "#src/analysis/what-if/what-if.ts";
+import { formatSubject } from "#src/api/prepare.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { drillList } from "#src/io/report/sections/failure-details.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 import { InvalidInputError } from "./cli-errors.ts";

@@ -1,7 +1,7 @@
+import { listedRisks, type RiskEntry, riskSections } from "#src/analysis/risks/listed-risks.ts";
+import { formatRiskCount, openHints } from "#src/analysis/risks/open-risks.ts";
+import { describeNoRisks } from "#src/analysis/risks/risk-notes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { listedRisks, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
-import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
-import { describeNoRisks } from "#src/core/risks/risk-notes.ts";
 
 /** Formats every risk by section, for `analyze --all`. */
 export function formatFindingLines(report: AnalysisReport, note = ""): readonly string[] {

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
+import { summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
+import type { EstimateGroup } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
-import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
-import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
-import type { EstimateGroup } from "#src/core/planning/estimates/estimate-row.ts";
 import { formatActualValue } from "#src/io/report/sections/estimates.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";

@@ -1,11 +1,11 @@
 import { catalog } from "#library/catalog.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { planScaling } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
 import { planFormat } from "#src/api/results.ts";
 import { formatScalingSummary, isScalingPlanMet, scalingFieldsOf } from "#src/api/scaling-summary.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";

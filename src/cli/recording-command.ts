@@ -1,4 +1,4 @@
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";

@@ -1,7 +1,7 @@
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { diffFindings } from "#src/core/comparison/finding-diff.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { diffFindings } from "#src/analysis/comparison/finding-diff.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import { riskChangeBlocks } from "#src/io/report/tables/comparison-tables.ts";
 import { writeText } from "#src/io/report/write-text.ts";
 

@@ -1,7 +1,7 @@
+import { simulationResultsJson } from "#src/analysis/metrics/simulation/simulation-results-json.ts";
 import { formatMillions, simulateDesign } from "#src/api/simulate-design.ts";
 import { formatSimulationSummary } from "#src/api/simulation-summary.ts";
 import type { SimulateOptions } from "#src/api/types.ts";
-import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";

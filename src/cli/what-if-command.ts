@@ -1,18 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { answerDesign, withOutages } from "#src/api/answer-design.ts";
-import { outagesJson } from "#src/api/outages-json.ts";
-import { hasQuestion } from "#src/api/parse-question.ts";
-import { formatSubject } from "#src/api/prepare.ts";
-import { whatIfHeader } from "#src/api/results.ts";
-import type { WhatIfOptions } from "#src/api/types.ts";
-import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
-import { definedFields, excluding } from "#src/core/util/collections.ts";
+import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
 import {
   describeConsequence,
   formatOutageName,
@@ -20,9 +11,18 @@ import {
   likelyOutages,
   outageLevelOf,
   scenarioResults,
-} from "#src/core/what-if/format-what-if.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
-import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/format-what-if.ts";
+import { listOutages } from "#src/analysis/what-if/outage.ts";
+import { assessOutages, type WhatIf } from "#src/analysis/what-if/what-if.ts";
+import { answerDesign, withOutages } from "#src/api/answer-design.ts";
+import { outagesJson } from "#src/api/outages-json.ts";
+import { hasQuestion } from "#src/api/parse-question.ts";
+import { formatSubject } from "#src/api/prepare.ts";
+import { whatIfHeader } from "#src/api/results.ts";
+import type { WhatIfOptions } from "#src/api/types.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
+import { definedFields, excluding } from "#src/core/util/collections.ts";
 import { type Blocks, heading, text, titledList } from "#src/io/report/document.ts";
 import { answerBlocks } from "#src/io/report/tables/answer-tables.ts";
 import { outageTable, removalList, sortByImpact } from "#src/io/report/tables/outage-table.ts";

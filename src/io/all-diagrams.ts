@@ -1,4 +1,4 @@
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 
 /** Returns the main diagram and then each view's, in the order of the tabs. */

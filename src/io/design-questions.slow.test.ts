@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { estimateQuestions, findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
-import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
-import type { AnswerSyntax } from "#src/core/assumptions/questions/question.ts";
+import { estimateQuestions, findQuestions } from "#src/analysis/assumptions/questions/find-questions.ts";
+import { readOtherAnswer } from "#src/analysis/assumptions/questions/other-answer.ts";
+import type { AnswerSyntax } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { fiveComponents } from "#tests/support/realistic/realistic-designs.ts";

@@ -1,13 +1,13 @@
-import { estimateQuestions, findQuestions, solveAnswer } from "#src/core/assumptions/questions/find-questions.ts";
+import { estimateQuestions, findQuestions, solveAnswer } from "#src/analysis/assumptions/questions/find-questions.ts";
 import type {
   AnswerResult,
   AnswerSyntax,
   Candidate,
   Question,
   QuestionOptions,
-} from "#src/core/assumptions/questions/question.ts";
+} from "#src/analysis/assumptions/questions/question.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withAnswer } from "./plan-edit.ts";
 import { writeStatement } from "./write-statement.ts";
 

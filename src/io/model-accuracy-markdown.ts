@@ -1,9 +1,9 @@
-import { type AccuracySection, formatErrorPercent } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
+import { type AccuracySection, formatErrorPercent } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
 import {
   type SolverDifferenceRow,
   type SolverDifferences,
   solverDifferenceCaption,
-} from "#src/core/metrics/accuracy/solver-differences.ts";
+} from "#src/analysis/metrics/accuracy/solver-differences.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { type Column, escapeMarkdown, markdownTable } from "./markdown-text.ts";
 

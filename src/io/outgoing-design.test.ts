@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import { removeEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
@@ -8,7 +9,6 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { designWithImages, testPng } from "#tests/support/design/sample-images.ts";

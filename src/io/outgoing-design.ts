@@ -1,5 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { liveText } from "#src/core/appearance/live-tables.ts";
+import { liveText } from "#src/analysis/appearance/live-tables.ts";
+import { applyProposal, listedSkips } from "#src/analysis/proposals/apply-proposal.ts";
+import { proposedChangeOf } from "#src/analysis/proposals/proposal-commands.ts";
 import { hasSubjects } from "#src/core/design/accepted-findings.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Design, Table } from "#src/core/design/document.ts";
@@ -9,8 +11,6 @@ import { pruneViewTables } from "#src/core/design/optional-links.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { type StoredText, textField } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { applyProposal, listedSkips } from "#src/core/proposals/apply-proposal.ts";
-import { proposedChangeOf } from "#src/core/proposals/proposal-commands.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { maskImportHistory } from "./import/mask-import-history.ts";
 

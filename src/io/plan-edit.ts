@@ -1,8 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { reject } from "#src/core/design/commands/command-result.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { nameKeyOf } from "./text-syntax/node-name-index.ts";
 import { parseTextSyntax } from "./text-syntax/parse-text-syntax.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { updateNode } from "#src/core/remedies/graph-edits.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { applyAnswer } from "./plan-edit.ts";

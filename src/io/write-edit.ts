@@ -1,5 +1,5 @@
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { writeName, writeNodeFacts } from "./live-text/write-lines.ts";

@@ -1,4 +1,4 @@
-import type { AnsweredCall, Statement } from "#src/core/assumptions/questions/question.ts";
+import type { AnsweredCall, Statement } from "#src/analysis/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";

@@ -1,9 +1,9 @@
 import { basename } from "node:path";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration } from "#src/api/calibration-summary.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
 import { printDesign } from "#src/api/print-design.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import { type McpEnvironment, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
 import { formatLoadNotes, loadDesignArgument, withIds } from "./load-design.ts";

@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
+import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import { compareVersions } from "#src/api/compare-versions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { editDesign } from "#src/api/edit-design.ts";
@@ -7,7 +8,6 @@ import { namedItems } from "#src/api/find-by-name.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { showText } from "#src/io/live-text/live-text.ts";
 import { writeDesignText } from "#src/io/live-text/proposals/write-proposals.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { expect, it } from "vitest";
+import { topActions } from "#src/analysis/advice/top-actions.ts";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { journeyToFeature } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
-import { topActions } from "#src/core/advice/top-actions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { journeyToFeature } from "#src/core/metrics/steps/journey-steps.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { verdictBanner } from "#src/io/report/sections/verdict.ts";
 import { contextOf } from "#tests/support/io/report.ts";

@@ -1,5 +1,7 @@
 import { basename, dirname, posix } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName, namedItems } from "#src/api/find-by-name.ts";
 import { toOpenOptions } from "#src/api/options.ts";
@@ -7,8 +9,6 @@ import { recordReadWarnings } from "#src/api/read-warnings.ts";
 import type { ImportOptions } from "#src/api/types.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
 import { once } from "#src/core/util/once.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
 import { identifyFile } from "#src/io/files/identify-file.ts";

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { formatLoadNotes, loadDesignArgument } from "./load-design.ts";
 import { openRepository } from "./open-repository.ts";
 

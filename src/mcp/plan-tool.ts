@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
+import { planScaling } from "#src/analysis/planning/scaling/plan-scaling.ts";
+import type { ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import { checkScalingLoad, formatScalingSummary, isScalingPlanMet } from "#src/api/scaling-summary.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
-import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
-import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { analyticModelNote } from "./format-responses.ts";
 import { runCancelable, type ToolArguments, type ToolContext, type ToolResponse } from "./tool.ts";
 

@@ -1,8 +1,8 @@
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { DesignError } from "#src/api/design-error.ts";
 import { originOf, selectProposal } from "#src/api/select-proposal.ts";
 import { simulateDesign } from "#src/api/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { calibrateWithResults } from "./calibrate-tool.ts";
 import { compareWithEarlier, describeDesign, editFile } from "./edit-tools.ts";
 import { exportOrView } from "./export-tool.ts";

@@ -9,18 +9,10 @@ import { dottedName, lineAt, literalText, nodeAt, nodesAt, parse, type SyntaxNod
 const judge = "src/features/interview/model/evaluation/";
 const checkedFolders = [
   "component-library/",
-  ...[
-    "advice",
-    "analysis",
-    "compile",
-    "component-api/rules",
-    "editing",
-    "planning",
-    "risks",
-    "remedies",
-    "transient",
-    "what-if",
-  ].map((folder) => `src/core/${folder}/`),
+  "src/core/component-api/rules/",
+  ...["advice", "compile", "editing", "planning", "risks", "remedies", "report", "transient", "what-if"].map(
+    (folder) => `src/analysis/${folder}/`,
+  ),
   "src/features/guide/model/experiments/",
   "src/features/interview/model/follow-ups/",
   judge,
@@ -116,7 +108,7 @@ test.each(checkedFolders)("%s doesn't match on display names", (folder) => {
   const paths = sourceFiles.filter((path) => path.startsWith(folder) && path.endsWith(".ts") && !isTest(path));
   expect(paths).not.toEqual([]);
   const matches = paths.flatMap((path) => findNameMatches(path, readProjectFile(path)));
-  expect(matches, "Add a trait in src/core/inference/traits/, and read it with hasTrait.").toEqual([]);
+  expect(matches, "Add a trait in src/analysis/inference/traits/, and read it with hasTrait.").toEqual([]);
 });
 
 test.each([
@@ -131,10 +123,10 @@ test.each([
   "switch (journey.name) {}",
   'node.id.startsWith("redis")',
   'journey.id === "checkout"',
-  'import { tokenize } from "#src/core/inference/tokens.ts";',
-  'import { hasPurpose } from "#src/core/inference/names/role-hints.ts";',
+  'import { tokenize } from "#src/analysis/inference/tokens.ts";',
+  'import { hasPurpose } from "#src/analysis/inference/names/role-hints.ts";',
 ])("rejects %s", (code) => {
-  expect(findNameMatches("src/core/risks/example.ts", code)).toHaveLength(1);
+  expect(findNameMatches("src/analysis/risks/example.ts", code)).toHaveLength(1);
 });
 
 test.each([
@@ -143,5 +135,5 @@ test.each([
   'kind.form.some(({ name }) => name === "standbys")',
   "edge.name === undefined || node.id === edge.source",
 ])("accepts %s", (code) => {
-  expect(findNameMatches("src/core/risks/example.ts", code)).toEqual([]);
+  expect(findNameMatches("src/analysis/risks/example.ts", code)).toEqual([]);
 });

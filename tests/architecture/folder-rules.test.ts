@@ -39,6 +39,8 @@ describe("findUpwardImports", () => {
     ["metrics", "risks", 1],
     ["risks", "assumptions", 1],
   ])("checks %s importing %s", (from, to, count) => {
-    expect(findUpwardImports(graphOf({ [`src/core/${from}/a.ts`]: [`src/core/${to}/b.ts`] }))).toHaveLength(count);
+    expect(findUpwardImports(graphOf({ [`src/analysis/${from}/a.ts`]: [`src/analysis/${to}/b.ts`] }))).toHaveLength(
+      count,
+    );
   });
 });

@@ -13,7 +13,7 @@ function importsOf(graph: ImportGraph): readonly (readonly [from: string, to: st
 }
 
 function coreModuleOf(path: string): string | undefined {
-  return /^src\/core\/([^/]+)\//.exec(path)?.[1];
+  return /^src\/(?:core|analysis)\/([^/]+)\//.exec(path)?.[1];
 }
 
 export function findCrowdedFolders(graph: ImportGraph): readonly string[] {

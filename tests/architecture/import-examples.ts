@@ -9,10 +9,10 @@ const engine = "src/core/engine/model/station.ts";
 const componentApi = "src/core/component-api/kind.ts";
 const cache = "component-library/cache/definition.ts";
 const catalog = "component-library/catalog.ts";
-const compile = "src/core/compile/compile.ts";
-const inference = "src/core/inference/infer.ts";
-const metrics = "src/core/metrics/explain.ts";
-const findings = "src/core/risks/rank.ts";
+const compile = "src/analysis/compile/compile.ts";
+const inference = "src/analysis/inference/infer.ts";
+const metrics = "src/analysis/metrics/explain.ts";
+const findings = "src/analysis/risks/rank.ts";
 const io = "src/io/mermaid.ts";
 const session = "src/editor/session/store.ts";
 const workerClient = "src/editor/workers/client/start-worker.ts";
@@ -64,7 +64,7 @@ export const rejectedImports: readonly RejectedExample[] = [
   [util, importOf(design), "util may not import design"],
   [design, `import type { Station } from "../engine/model/station.ts";`, "design may not import engine"],
   [design, `import { type Station } from "#${engine}";`, "design may not import engine"],
-  [engine, `export { compile } from "../../compile/compile.ts";`, "engine may not import compile"],
+  [engine, `export { compile } from "../../../analysis/compile/compile.ts";`, "engine may not import compile"],
   [engine, `export type * from "#${componentApi}";`, "engine may not import component-api"],
   [engine, `type Kind = import("#${componentApi}").Kind;`, "engine may not import component-api"],
   [componentApi, `import.meta.glob("#library/*/definition.ts");`, "component-api may not import component-types"],

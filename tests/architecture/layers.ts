@@ -17,7 +17,7 @@ export interface Layer {
   readonly runsOnNode?: true;
 }
 
-/** A module of `src/core/` may import only earlier rows. */
+/** A module of `src/core/` or `src/analysis/` may import only earlier rows. */
 export const coreModules: readonly (readonly string[])[] = [
   ["util"],
   ["design", "engine"],
@@ -30,7 +30,7 @@ export const coreModules: readonly (readonly string[])[] = [
   ["what-if"],
   ["remedies"],
   ["assumptions", "calibration", "risks", "transient"],
-  ["analysis", "appearance", "uncertainty"],
+  ["report", "appearance", "uncertainty"],
   ["editing"],
   ["proposals"],
   ["planning", "comparison"],
@@ -82,12 +82,18 @@ export const layers: readonly Layer[] = [
     testsMayImport: ["component-views"],
     isPure: true,
   },
-  { name: "compile", files: /^src\/core\/compile\//, mayImport: foundation, testsMayImport: ["derived"], isPure: true },
-  { name: "inference", files: /^src\/core\/inference\//, mayImport: [...foundation, "catalog"], isPure: true },
+  {
+    name: "compile",
+    files: /^src\/analysis\/compile\//,
+    mayImport: foundation,
+    testsMayImport: ["derived"],
+    isPure: true,
+  },
+  { name: "inference", files: /^src\/analysis\/inference\//, mayImport: [...foundation, "catalog"], isPure: true },
   {
     name: "derived",
     files:
-      /^src\/core\/(?:paths|metrics|remedies|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|proposals|planning|comparison|advice)\//,
+      /^src\/analysis\/(?:paths|metrics|remedies|what-if|transient|calibration|assumptions|risks|report|appearance|uncertainty|editing|proposals|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

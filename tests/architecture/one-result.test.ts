@@ -4,13 +4,13 @@ import { readProjectFile, sourceFiles } from "./project-files.ts";
 const code = sourceFiles.filter((path) => /(?<!\.test)\.tsx?$/.test(path));
 
 /** These produce the raw fields, compare them with measurements, or publish them in a released format. */
-const rawReaders = /^src\/(?:core\/(?:compile|analysis|calibration|metrics\/simulation)|api|io\/formats\/csv)\//;
+const rawReaders = /^src\/(?:analysis\/(?:compile|report|calibration|metrics\/simulation)|api|io\/formats\/csv)\//;
 
 test("views can't reach the raw solver fields", () => {
   const readers = code.filter((path) => readProjectFile(path).includes("/solver-report.ts"));
-  expect(readers).toContain("src/core/compile/analyze.ts");
+  expect(readers).toContain("src/analysis/compile/analyze.ts");
   expect(readers.filter((path) => !rawReaders.test(path))).toEqual([
-    "src/core/metrics/definitions/compared-metrics.ts",
+    "src/analysis/metrics/definitions/compared-metrics.ts",
   ]);
 });
 

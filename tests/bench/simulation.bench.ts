@@ -1,6 +1,6 @@
 import { test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { designOf, type EdgeText, type NodeText, serves } from "../models/design-reports.ts";
 import { compileCReference } from "./support/c-reference.ts";

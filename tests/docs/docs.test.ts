@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { analyze, readDesign } from "#src/api/api.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { jsonSchema, schemaText } from "#src/io/schema/json-schema.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { hasZones } from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/api/api.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { hasZones } from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { mainEventCount, type PreparedCurveball } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { type AnalysisRequest, analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { nodesOn, pathsOf, targetsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";

@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
-import { incrementalReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
+import { offeredFixes, withOfferedFixes } from "#src/analysis/advice/offered-fixes.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { hasSteadyState } from "#src/analysis/compile/results/slo-verdict.ts";
+import { journeySloVerdict } from "#src/analysis/metrics/journey-slo-verdict.ts";
+import { incrementalReportAt } from "#src/analysis/report/full-report.ts";
+import { openRisks } from "#src/analysis/risks/open-risks.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { type SolverJourney, type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
-import { openRisks } from "#src/core/risks/open-risks.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Generates a design with SLOs on every journey, and a load relative to its saturation point. */
 export function designWithSlos(designs: fc.Arbitrary<{ readonly file: string }>) {

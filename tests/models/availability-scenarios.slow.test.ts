@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { baselineState } from "#src/core/compile/baseline-state.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
-import { journeyDependencies } from "#src/core/compile/results/availability/journey-dependencies.ts";
-import { outageSourcesOf } from "#src/core/compile/results/availability/outage-sources.ts";
+import { baselineState } from "#src/analysis/compile/baseline-state.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { journeyDependencies } from "#src/analysis/compile/results/availability/journey-dependencies.ts";
+import { outageSourcesOf } from "#src/analysis/compile/results/availability/outage-sources.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { bySize } from "../support/sample-size.ts";

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { costHeadline } from "#src/analysis/metrics/cost-text.ts";
+import { formatCostLine } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { Prices } from "#src/core/design/prices.ts";
-import { costHeadline } from "#src/core/metrics/cost-text.ts";
-import { formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { client, reportOf } from "./design-reports.ts";
 

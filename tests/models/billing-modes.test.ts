@@ -1,17 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { answerSwap } from "#src/core/advice/questions/answer-swap.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guarantees.ts";
+import { answerSwap } from "#src/analysis/advice/questions/answer-swap.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { compareGuarantees } from "#src/analysis/comparison/guarantees/compare-guarantees.ts";
+import { splitBillingMode } from "#src/analysis/inference/names/billing-mode.ts";
+import { formatCostExclusions } from "#src/analysis/metrics/cost-text.ts";
+import { swapChoices } from "#src/analysis/planning/swap/swap-choices.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { type Change, variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { splitBillingMode } from "#src/core/inference/names/billing-mode.ts";
-import { formatCostExclusions } from "#src/core/metrics/cost-text.ts";
-import { swapChoices } from "#src/core/planning/swap/swap-choices.ts";
-import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
-import { type Change, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function unwrap<Value>(result: Result<Value, unknown>): Value {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 
 type Settings = Readonly<Record<string, unknown>>;

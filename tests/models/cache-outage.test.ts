@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { describeRemoval } from "#src/core/what-if/format-what-if.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { describeRemoval } from "#src/analysis/what-if/format-what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 /** Each read makes 10 cache lookups, of which 0.5 miss on average. Each write calls the database once. */

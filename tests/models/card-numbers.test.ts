@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { cardAppearance, throughputMetric } from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf } from "#src/core/appearance/card-facts.ts";
-import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
+import { cardAppearance, throughputMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import { stepNumbers } from "#src/analysis/appearance/step-numbers.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function analyze(text: string) {

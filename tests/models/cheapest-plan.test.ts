@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { client, designOf, serves } from "./design-reports.ts";
 

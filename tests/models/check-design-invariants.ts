@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { findReportViolations, hasConverged, sequentialViolations } from "./report-invariants.ts";
 

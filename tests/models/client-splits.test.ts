@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { loadCurve } from "#src/core/compile/analyze.ts";
-import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
+import { loadCurve } from "#src/analysis/compile/analyze.ts";
+import { latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
+import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function solve(text: string) {

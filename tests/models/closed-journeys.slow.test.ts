@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { exactMeanValues, openResidence } from "#src/core/engine/closed-network/mean-value-analysis.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
 import { closedJourneyBounds } from "#src/core/engine/solve/limits/closed-journey-bounds.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import {
   choice,
   delay,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describeCutSet } from "#src/core/metrics/text/availability-text.ts";
+import { describeCutSet } from "#src/analysis/metrics/text/availability-text.ts";
 import { client, type DesignText, designOf, type NodeText, reportOf } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
 

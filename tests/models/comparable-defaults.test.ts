@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { rowToJourney } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
-import { rowToJourney } from "#src/core/editing/rates/row-to-journey.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 function reportOf(source: string | Design): AnalysisReport {

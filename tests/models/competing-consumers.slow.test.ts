@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 import { erlangC, erlangQuantile } from "./erlang-theory.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { assessFix } from "#src/core/advice/assess-fix.ts";
+import { assessFix } from "#src/analysis/advice/assess-fix.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import {
   client,

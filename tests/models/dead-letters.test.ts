@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
 /** A queue with a dead-letter queue, in front of a firewall that rejects a fraction of the messages. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
 /** A queue whose delivery delay is longer than its visibility timeout. */

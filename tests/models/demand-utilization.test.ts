@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { cardAppearance } from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf } from "#src/core/appearance/card-facts.ts";
-import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import { cardAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import { loadsAt, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 type Settings = Readonly<Record<string, Readonly<Record<string, number>>>>;

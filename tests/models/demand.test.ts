@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function analyze(text: string, load = 1) {

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";

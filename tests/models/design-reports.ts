@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt, withCheckedRisks } from "#src/core/analysis/full-report.ts";
-import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { applyScenario, type ScenarioState } from "#src/analysis/compile/scenario.ts";
+import { fullReportAt, withCheckedRisks } from "#src/analysis/report/full-report.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";

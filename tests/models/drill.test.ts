@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { simulationBehavior } from "#src/core/compile/simulation/simulation-behavior.ts";
+import { simulationBehavior } from "#src/analysis/compile/simulation/simulation-behavior.ts";
+import { checklistOf } from "#src/analysis/what-if/drill/checklist.ts";
+import { buildDrill, type Drill } from "#src/analysis/what-if/drill/drill.ts";
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
-import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
-import { buildDrill, type Drill } from "#src/core/what-if/drill/drill.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
 /** 150 req/s through a load balancer to three instances of 100 req/s each, and then to a database with a standby. */

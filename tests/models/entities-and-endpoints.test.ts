@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
-import { describeChanges } from "#src/core/comparison/compare-designs.ts";
+import { describeChanges } from "#src/analysis/comparison/compare-designs.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import {
@@ -20,7 +21,6 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { copyFragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { importCanvas } from "#src/io/formats/import-canvas.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { headlineInSteps, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { headlineInSteps, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { assessEffects } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { placementTable } from "#src/io/report/tables/placement-table.ts";
 import { readCodeBlocks, readText } from "#tests/docs/pages.ts";
 import { markdownOf } from "#tests/support/io/report.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
-import { describeChanges } from "#src/core/comparison/compare-designs.ts";
+import { describeChanges } from "#src/analysis/comparison/compare-designs.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { setEntityUse, setHolding, setShardKey } from "#src/core/design/commands/holding-commands.ts";
 import { pasteFragment } from "#src/core/design/commands/insert-copies.ts";
@@ -10,7 +11,6 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { replaceIds } from "#src/core/design/removed/replace-ids.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

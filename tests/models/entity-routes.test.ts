@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { callRates, idleReport } from "#tests/support/call-rates.ts";

@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { baselineState } from "#src/core/compile/baseline-state.ts";
-import { unqueuedTraffic } from "#src/core/compile/read-rates.ts";
-import { applyEffects } from "#src/core/compile/scenario.ts";
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { baselineState } from "#src/analysis/compile/baseline-state.ts";
+import { unqueuedTraffic } from "#src/analysis/compile/read-rates.ts";
+import { applyEffects } from "#src/analysis/compile/scenario.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 /** Solves a sketch. `down` is the ID of a node that loses one instance. */

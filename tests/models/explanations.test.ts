@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
+import { explainMetric, type MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import type { Explanation } from "#src/analysis/metrics/definitions/explanation.ts";
 import { client, type DesignText, present, reportOf, serves, type TestReport } from "./design-reports.ts";
 
 const design: DesignText = {

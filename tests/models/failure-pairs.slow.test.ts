@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { computeBaseline } from "#src/analysis/what-if/baseline.ts";
+import { searchFailurePairs } from "#src/analysis/what-if/combinations/search-failure-pairs.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { withP99Slo } from "#src/core/design/slo-targets.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { searchFailurePairs } from "#src/core/what-if/combinations/search-failure-pairs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
 

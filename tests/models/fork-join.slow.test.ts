@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { refineMetrics } from "#src/core/analysis/refined-report.ts";
+import { refineMetrics } from "#src/analysis/report/refined-report.ts";
 import { client, type DesignText, type EdgeText, present, reportOf, serves } from "./design-reports.ts";
 import table from "./tables/fork-join.json" with { type: "json" };
 

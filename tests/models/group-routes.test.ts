@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { routeScene, styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { routeScene, styledEdges } from "#src/analysis/appearance/styled-edges.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { templates } from "#src/io/templates/templates.ts";

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { loadsAt, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import type {
   ExperimentOptions,
   OptimizationExperiment,
   SolvedExperiment,
-} from "#src/core/what-if/optimization-experiment.ts";
+} from "#src/analysis/what-if/optimization-experiment.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { applyExperiment } from "#src/features/guide/model/experiments/apply-experiment.ts";
 import {
   explainExperiment,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { formatJourneyAvailability, formatSlo, verdictStatus } from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatJourneyAvailability, formatSlo, verdictStatus } from "#src/core/metrics/text/format-verdict.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 const solveText = (text: string) => solveWithoutRisks(sketchFrom(text), {}, { pathsOf: [], isBrief: true });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { client, present, reportOf } from "./design-reports.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
+import { isAutoSized, withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { instanceCountSettings } from "#src/analysis/compile/instance-count-settings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { RouteCall } from "#src/core/design/route.ts";

@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
-import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
-import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { applyConnectionEdit, planConnectionToggle } from "#src/core/editing/journeys/toggle-connection.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { applyConnectionEdit, planConnectionToggle } from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import {
   describeStep,
   formatStepLatency,
   type JourneySteps,
   journeySteps,
   journeyToFeature,
-} from "#src/core/metrics/steps/journey-steps.ts";
-import { handledByOf, movedJourneys } from "#src/core/paths/handled-by.ts";
+} from "#src/analysis/metrics/steps/journey-steps.ts";
+import { handledByOf, movedJourneys } from "#src/analysis/paths/handled-by.ts";
+import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
+import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import type { Result } from "#src/core/util/result.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 
 const journeys: readonly Journey[] = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { reportAt } from "#src/core/compile/analyze.ts";
-import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
 import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 
 /** A single-server service with a capacity of 100 req/s. */

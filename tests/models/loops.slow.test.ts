@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
-import { topFindings } from "#src/core/risks/listed-risks.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { topFindings } from "#src/analysis/risks/listed-risks.ts";
 import { pickIncident } from "#src/features/interview/model/on-call/pick-incident.ts";
 import {
   client,

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost/cost-items.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { nodeCostItems, sumCosts } from "#src/analysis/compile/results/cost/cost-items.ts";
+import { machineSettingsFor, machineSizes } from "#src/analysis/remedies/machine-size.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { hostingsOf, machinesFor } from "#src/core/component-api/deployment/hostings.ts";
 import { largerMachines } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
-import { machineSettingsFor, machineSizes } from "#src/core/remedies/machine-size.ts";
 import { readGraph } from "#src/io/formats/terraform/read-graph.ts";
 import { buildImport } from "#src/io/import/build-import.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

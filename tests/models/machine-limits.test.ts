@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
-import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { client, type DesignText, designOf, reportOf } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";

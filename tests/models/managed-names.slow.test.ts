@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
-import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
-import { formatMetric, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { formatMetric, type MetricUnit } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { allFeaturesDesign, retriedDesign, tieredDesign } from "./all-features-design.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { client, designOf, serves } from "./design-reports.ts";
 
 /** Partitions a service from its database. Returns a lookup of each metric's analytic and simulated values. */

@@ -1,18 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { drawnSteps, edgeStepNumbers, withStoredSteps } from "#src/core/appearance/drawn-steps.ts";
-import { liveText } from "#src/core/appearance/live-tables.ts";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import { routeScene, styledEdges } from "#src/core/appearance/styled-edges.ts";
-import { traceSequence } from "#src/core/compile/trace-routing.ts";
-import { put } from "#src/core/design/commands/command-result.ts";
-import { setRate } from "#src/core/design/commands/journey-commands.ts";
-import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
-import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
+import { drawnSteps, edgeStepNumbers, withStoredSteps } from "#src/analysis/appearance/drawn-steps.ts";
+import { liveText } from "#src/analysis/appearance/live-tables.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import { routeScene, styledEdges } from "#src/analysis/appearance/styled-edges.ts";
+import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import {
   appendStep,
   clearSteps,
@@ -20,8 +14,14 @@ import {
   moveStep,
   setEdgeSteps,
   skipStep,
-} from "#src/core/editing/journeys/number-steps.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+} from "#src/analysis/editing/journeys/number-steps.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { put } from "#src/core/design/commands/command-result.ts";
+import { setRate } from "#src/core/design/commands/journey-commands.ts";
+import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { hasSameStyles } from "#src/editor/canvas/edges/edge-routes.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { describeFallbacks } from "#src/core/what-if/format-what-if.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { describeFallbacks } from "#src/analysis/what-if/format-what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { client, type DesignText, type EdgeText, reportOf, serves } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 

@@ -1,12 +1,12 @@
 import { expect, it, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { manualActions } from "#src/core/advice/manual-action.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { manualActions } from "#src/analysis/advice/manual-action.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { hasZones } from "#src/analysis/what-if/format-what-if.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
+import { assessOutages, whatIf } from "#src/analysis/what-if/what-if.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
-import { hasZones } from "#src/core/what-if/format-what-if.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { assessOutages, whatIf } from "#src/core/what-if/what-if.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { present } from "./design-reports.ts";
 

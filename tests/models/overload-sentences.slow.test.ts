@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { readDesign, whatIf } from "#src/api/api.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 const text = `design (3 zones)

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { loadCurve } from "#src/core/compile/analyze.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
-import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
+import { loadCurve } from "#src/analysis/compile/analyze.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { dataHeadline } from "#src/analysis/metrics/text/data-headline.ts";
+import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { withLikelyRanges } from "#src/analysis/metrics/text/likely-text.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { findById, runToEnd } from "#src/core/util/collections.ts";
 import { loadCurveSection } from "#src/io/report/sections/load-curve.ts";
 import { sloSection } from "#src/io/report/sections/slos.ts";

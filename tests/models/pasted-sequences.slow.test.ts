@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

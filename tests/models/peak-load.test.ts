@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
 const daily = { pattern: "daily", peakFactor: 2, periodMs: 86_400_000 };

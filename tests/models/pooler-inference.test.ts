@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { present } from "./design-reports.ts";
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { formatCostLine, formatPriceStatus } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { hostings } from "#src/core/component-api/deployment/hosting-table.ts";
 import { machinesFor } from "#src/core/component-api/deployment/hostings.ts";
 import { billedInstance } from "#src/core/component-api/deployment/instance-price.ts";
 import { customPriceSource } from "#src/core/component-api/prices/price.ts";
 import type { Prices } from "#src/core/design/prices.ts";
-import { formatCostLine, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { costHeadline } from "#src/analysis/metrics/cost-text.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { costHeadline } from "#src/core/metrics/cost-text.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { required } from "#src/core/util/required.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

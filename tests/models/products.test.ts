@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference/current-products.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { withCapacity } from "#src/core/component-api/deployment/varied-speed.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { present } from "./design-reports.ts";
 

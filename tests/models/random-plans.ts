@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { SimulationPlan, TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import { randomDesign } from "./random-designs.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import {
   fixedWindowRejectionRate,
   slidingCounterRejectionRate,
   slidingLogRejectionRate,
 } from "#src/core/engine/rate-limiting/rate-limiter.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { simulateSlidingCounter } from "./call-simulation.ts";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import {
   client,
   type DesignText,

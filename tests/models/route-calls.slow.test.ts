@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
 import {
   addCall,
   moveCall,
   removeCall,
   setCallParallel,
   setHandledBy,
-} from "#src/core/editing/journeys/call-commands.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+} from "#src/analysis/editing/journeys/call-commands.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { importChart } from "../support/io/charts.ts";

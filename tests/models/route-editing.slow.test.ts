@@ -1,14 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import { addEdge } from "#src/core/design/commands/edge-commands.ts";
-import type { Command, Design, Settings } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
+import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import {
   addCall,
   moveCall,
@@ -17,13 +13,17 @@ import {
   setCallParallel,
   setHandledBy,
   updateCall,
-} from "#src/core/editing/journeys/call-commands.ts";
-import { setEdgeParallel, sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
-import { describeGuessedRoutes, withHandledBy } from "#src/core/editing/journeys/guessed-routes.ts";
-import { joiningJourney, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { formatHandlers, handledByOf } from "#src/core/paths/handled-by.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
+} from "#src/analysis/editing/journeys/call-commands.ts";
+import { setEdgeParallel, sharedCallNumbers } from "#src/analysis/editing/journeys/call-order.ts";
+import { describeGuessedRoutes, withHandledBy } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { joiningJourney, setJourneyCalls } from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
+import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import type { Command, Design, Settings } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { callRates } from "../support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";

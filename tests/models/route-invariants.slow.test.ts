@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
+import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { isListable } from "#src/analysis/compile/resolve/listed-calls.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { addCall } from "#src/analysis/editing/journeys/call-commands.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { joiningJourney } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { addCall } from "#src/core/editing/journeys/call-commands.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { joiningJourney } from "#src/core/editing/journeys/toggle-connection.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { edgeRatesOf } from "../support/io/edge-rates.ts";
 import { applyTextSyntax } from "../support/io/text-syntax.ts";

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { idleReport } from "#tests/support/call-rates.ts";

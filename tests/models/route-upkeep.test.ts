@@ -1,6 +1,15 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
-import { describeChanges } from "#src/core/comparison/compare-designs.ts";
+import { describeChanges } from "#src/analysis/comparison/compare-designs.ts";
+import {
+  moveCall,
+  removeCall,
+  resetRoute,
+  setCallParallel,
+  updateCall,
+} from "#src/analysis/editing/journeys/call-commands.ts";
+import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
+import { applyVariations } from "#src/analysis/uncertainty/apply-variations.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
@@ -17,15 +26,6 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { copyFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import {
-  moveCall,
-  removeCall,
-  resetRoute,
-  setCallParallel,
-  updateCall,
-} from "#src/core/editing/journeys/call-commands.ts";
-import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { applyVariations } from "#src/core/uncertainty/apply-variations.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { callRatesAt } from "#tests/support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";

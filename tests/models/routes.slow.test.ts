@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import {
   client,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { describeTotals } from "#src/analysis/metrics/simulation/describe-totals.ts";
 import { simulateDesign } from "#src/api/simulate-design.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { describeTotals } from "#src/core/metrics/simulation/describe-totals.ts";
 import type { RunTotals } from "#src/core/results/simulation-report.ts";
 import { sketchFrom } from "../support/sketches.ts";
 

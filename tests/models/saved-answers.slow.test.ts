@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { computeFixEffect } from "#src/analysis/advice/fix-effect.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { failedShareOf } from "#src/analysis/advice/questions/timed-rows.ts";
+import { describeWorsenedAnswers } from "#src/analysis/advice/questions/worsened-answers.ts";
+import { topActions } from "#src/analysis/advice/top-actions.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { computeFixEffect } from "#src/core/advice/fix-effect.ts";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
-import { failedShareOf } from "#src/core/advice/questions/timed-rows.ts";
-import { describeWorsenedAnswers } from "#src/core/advice/questions/worsened-answers.ts";
-import { topActions } from "#src/core/advice/top-actions.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";

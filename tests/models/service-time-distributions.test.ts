@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { describeSettingChanges } from "#src/core/comparison/setting-changes.ts";
+import { describeSettingChanges } from "#src/analysis/comparison/setting-changes.ts";
+import { applyVariations } from "#src/analysis/uncertainty/apply-variations.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
-import { applyVariations } from "#src/core/uncertainty/apply-variations.ts";
 import { client, type DesignText, designOf, named, present, reportAfter, reportOf, serves } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
 

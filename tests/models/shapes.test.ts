@@ -1,10 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { formatTrafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { findOffRoute } from "#src/analysis/editing/journeys/whole-route.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { proposeConnections } from "#src/analysis/inference/propose-connections.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import { addNode, changeKind, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { reconnectEdge, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
@@ -12,10 +16,6 @@ import type { Command, Design, DesignEdge, DesignNode } from "#src/core/design/d
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { findOffRoute } from "#src/core/editing/journeys/whole-route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { proposeConnections } from "#src/core/inference/propose-connections.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { applyTextSyntax } from "../support/io/text-syntax.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";

@@ -7,9 +7,9 @@ import {
   shardColumns,
   shardShares,
   simulatedLoad,
-} from "#src/core/metrics/diagrams/shard-diagram.ts";
-import { layoutShardDiagram, topologyOf } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
-import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
+} from "#src/analysis/metrics/diagrams/shard-diagram.ts";
+import { layoutShardDiagram, topologyOf } from "#src/analysis/metrics/diagrams/shard-diagram-layout.ts";
+import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 /** Analyzes 900 reads/s and 100 writes/s on machines that serve 1,000 req/s each. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { describeResponse } from "#src/core/what-if/drill/describe-response.ts";
-import { outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
-import { failsRequests } from "#src/core/what-if/format-what-if.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { describeResponse } from "#src/analysis/what-if/drill/describe-response.ts";
+import { outageFacts } from "#src/analysis/what-if/drill/outage-facts.ts";
+import { failsRequests } from "#src/analysis/what-if/format-what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { client, type DesignText, designOf, type EdgeText, reportOf, serves } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { bySize, range } from "../support/sample-size.ts";
 import {
   client,

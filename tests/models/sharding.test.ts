@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { hashRingFractions } from "#src/core/compile/resolve/routing-fractions.ts";
+import { hashRingFractions } from "#src/analysis/compile/resolve/routing-fractions.ts";
 import { client, type DesignText, type EdgeText, present, reportOf, serves } from "./design-reports.ts";
 
 const fast = serves(0.001, 64);

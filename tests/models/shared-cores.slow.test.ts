@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 

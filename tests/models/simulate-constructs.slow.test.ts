@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { simulatedTrace } from "#src/core/compile/simulation/simulation-series.ts";
+import { simulatedTrace } from "#src/analysis/compile/simulation/simulation-series.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { allFeaturesDesign, retriedDesign } from "./all-features-design.ts";
 import { type DesignText, designOf } from "./design-reports.ts";
 

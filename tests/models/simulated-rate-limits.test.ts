@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { assertConserved } from "#src/core/engine/simulation/results/run-result.ts";

@@ -1,14 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
-import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
+import { whatIfCaption } from "#src/analysis/appearance/what-if-caption.ts";
 import {
   recentCompletion,
   reportCompletion,
   summarizeCompletion,
-} from "#src/core/metrics/simulation/completion-rate.ts";
-import { type DesignRunOptions, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+} from "#src/analysis/metrics/simulation/completion-rate.ts";
+import {
+  type DesignRunOptions,
+  planDesignRun,
+  reportDesignRun,
+} from "#src/analysis/metrics/simulation/simulate-design.ts";
+import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { client, type DesignText, designOf, named, serves } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { type DesignText, designOf, named } from "./design-reports.ts";
 
 /** Runs one seeded simulation and returns its report, with the same ID lookups as `reportOf`. */

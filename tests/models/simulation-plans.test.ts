@@ -2,7 +2,7 @@ import fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { bySize } from "#tests/support/sample-size.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { costHeadline, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { formatLoadCaveat } from "#src/core/metrics/text/availability-text.ts";
+import { costHeadline, formatCostExclusions } from "#src/analysis/metrics/cost-text.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
 import { client, type DesignText, designOf, type NodeText, present, reportAfter, reportOf } from "./design-reports.ts";
 
 function chain(nodes: readonly NodeText[], overrides: Partial<DesignText> = {}): DesignText {

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { identifyFile } from "#src/io/files/identify-file.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";

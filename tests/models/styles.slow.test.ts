@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { compareDesigns } from "#src/analysis/comparison/compare-designs.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { editDesign } from "#src/api/edit-design.ts";
-import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
@@ -10,7 +11,6 @@ import { pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, printFragment, readFragment } from "#src/core/design/fragment.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";

@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { answerSwap } from "#src/core/advice/questions/answer-swap.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
-import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guarantees.ts";
+import { answerSwap } from "#src/analysis/advice/questions/answer-swap.ts";
+import { compareDesigns } from "#src/analysis/comparison/compare-designs.ts";
+import { compareGuarantees } from "#src/analysis/comparison/guarantees/compare-guarantees.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
+import { resolveSwap, swapChoices } from "#src/analysis/planning/swap/swap-choices.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { type Change, variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { changeComponentType } from "#src/core/inference/change-component-type.ts";
-import { resolveSwap, swapChoices } from "#src/core/planning/swap/swap-choices.ts";
-import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import { withSolverFields } from "#src/core/results/solver-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Result } from "#src/core/util/result.ts";
-import { type Change, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 function unwrap<Value>(result: Result<Value, unknown>): Value {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { nginxUpstream } from "#src/core/component-api/upstream-settings.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 import { simulated } from "./simulation-helpers.ts";
 

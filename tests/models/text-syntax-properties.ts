@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
+import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { SimulatedJourney } from "#src/core/results/simulation-report.ts";
 import type { SolverJourney } from "#src/core/results/solver-report.ts";
 import { overloadedDesign } from "./overloaded-designs.ts";

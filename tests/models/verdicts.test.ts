@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
+import { journeySloVerdict } from "#src/analysis/metrics/journey-slo-verdict.ts";
 import { type DesignText, reportOf, serves } from "./design-reports.ts";
 
 function singleService(ratePerSecond: number, settings: object, journey: object = {}): DesignText {

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { baselineState } from "#src/core/compile/baseline-state.ts";
-import { applyEffects } from "#src/core/compile/scenario.ts";
+import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { baselineState } from "#src/analysis/compile/baseline-state.ts";
+import { applyEffects } from "#src/analysis/compile/scenario.ts";
+import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
+import { evaluateEffects } from "#src/analysis/what-if/variant.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { offeredRateOf } from "#src/core/what-if/outcome-change.ts";
-import { evaluateEffects } from "#src/core/what-if/variant.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { randomDesign } from "./random-designs.ts";
 
 function analysisOf(file: string): { readonly design: Design; readonly analysis: PreparedAnalysis } {

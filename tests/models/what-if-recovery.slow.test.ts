@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
+import { describeConsequence } from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 const OUTAGE_START_MS = 10_000;

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { describeUserImpact, formatOutageErrors } from "#src/analysis/what-if/format-what-if.ts";
+import type { OutageScope } from "#src/analysis/what-if/outage.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { consequenceJson } from "#src/api/outages-json.ts";
-import { describeUserImpact, formatOutageErrors } from "#src/core/what-if/format-what-if.ts";
-import type { OutageScope } from "#src/core/what-if/outage.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 const fast = serves(0.1, 10);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type Box, containsPoint, expandBox, routeLength } from "#src/core/design/geometry/box.ts";

@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
+import { planInstances } from "#src/analysis/planning/instances/plan-instances.ts";
+import { describeConsequence } from "#src/analysis/what-if/format-what-if.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { type CompiledDesign, compileDesign } from "#src/core/compile/compile-design.ts";
-import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
-import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
+import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { type CompiledDesign, compileDesign } from "#src/analysis/compile/compile-design.ts";
+import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { outagesOfDesign } from "#src/analysis/compile/results/availability/outages.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { once } from "#src/core/util/once.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { collapseAllSiblings, overlappingItems } from "../support/design/collapsed-siblings.ts";
 import { generatedDesigns } from "../support/realistic/realistic-designs.ts";

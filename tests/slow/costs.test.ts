@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { costHeadline, formatBudgetStatus } from "#src/analysis/metrics/cost-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { client, type DesignText, present, reportOf, serves } from "../models/design-reports.ts";
 import { sampleOf } from "../support/sample-size.ts";

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { checklistOf } from "#src/analysis/what-if/drill/checklist.ts";
+import { buildDrill } from "#src/analysis/what-if/drill/drill.ts";
+import { listOutages } from "#src/analysis/what-if/outage.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { checklistQuestions, failureSteps } from "#src/core/design/failure-answers.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
-import { buildDrill } from "#src/core/what-if/drill/drill.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { sampleOf } from "../support/sample-size.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { legibleZoomOf } from "#src/core/appearance/card-layout.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";

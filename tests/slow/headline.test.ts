@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { headlineInSteps, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
+import { headlineInSteps, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { type IntervalReport, intervalReport } from "#src/analysis/uncertainty/interval-report.ts";
+import { triangularQuantile } from "#src/analysis/uncertainty/sampling.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { type IntervalReport, intervalReport } from "#src/core/uncertainty/interval-report.ts";
-import { triangularQuantile } from "#src/core/uncertainty/sampling.ts";
 import { randomDesign } from "../models/random-designs.ts";
 import { bySize } from "../support/sample-size.ts";
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
+import { componentFixes, leadFixes } from "#src/analysis/advice/lead-fixes.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
-import { componentFixes, leadFixes } from "#src/core/advice/lead-fixes.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
-import { drawnStyleOf, routeScene, styledEdges } from "#src/core/appearance/styled-edges.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { strokeStyleOf } from "#src/analysis/appearance/edge-appearance.ts";
+import { drawnStyleOf, routeScene, styledEdges } from "#src/analysis/appearance/styled-edges.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { drawDiagram } from "#src/io/svg/render-svg.ts";

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { analysisOf, reportContextOf } from "#src/api/results.ts";
 import { loadFontsFor } from "#src/cli/render/fonts.ts";
@@ -7,7 +8,6 @@ import { writePdf } from "#src/cli/render/pdf.ts";
 import { writePng } from "#src/cli/render/png.ts";
 import { renderImage } from "#src/cli/render-command.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { heading, list, type ReportDocument, table } from "#src/io/report/document.ts";
 import { type PaperSize, pageMargins } from "#src/io/report/page-layout.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import type { InstancePlan, PlanOptions } from "#src/analysis/planning/instances/instance-plan.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { InstancePlan, PlanOptions } from "#src/core/planning/instances/instance-plan.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { updateNode } from "#src/core/remedies/graph-edits.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { type DesignText, serves } from "../models/design-reports.ts";
 import { randomDesign } from "../models/random-designs.ts";

@@ -1,5 +1,5 @@
-import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { containersOf, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
+import { containersOf, type ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Program, RouteOption, Routine } from "#src/core/engine/model/analysis-model.ts";
 import { seededRandom } from "#src/core/util/random.ts";

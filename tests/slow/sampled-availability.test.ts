@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
+import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { outagesOfDesign } from "#src/analysis/compile/results/availability/outages.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sampleUnavailability } from "./sample-availability.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { palettes } from "#src/analysis/appearance/palette.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import { type SequenceLayout, sequenceFonts } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import { type SequenceLayout, sequenceFonts } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";

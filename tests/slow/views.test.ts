@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
-import { groupSubject, journeySubject, neighborsSubject } from "#src/core/appearance/views/create-view.ts";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
-import { withMembers, withoutMembers } from "#src/core/appearance/views/view-members.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
+import { groupSubject, journeySubject, neighborsSubject } from "#src/analysis/appearance/views/create-view.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
+import { withMembers, withoutMembers } from "#src/analysis/appearance/views/view-members.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
 import { diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { setCollapsed } from "#src/core/design/collapse/set-collapsed.ts";
 import { adjustLine } from "#src/core/design/commands/adjust-line.ts";

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
 import { required } from "#src/core/util/required.ts";
 import { listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import { readGoals } from "#src/features/interview/model/goals/goals.ts";

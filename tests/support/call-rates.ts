@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/core/compile/analyze.ts";
-import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/analysis/compile/analyze.ts";
+import { edgeCallRate } from "#src/analysis/compile/results/edge-reports.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

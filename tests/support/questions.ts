@@ -1,14 +1,14 @@
 import { expect } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
+import { maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { edit } from "#src/api/api.ts";
 import { askQuestions } from "#src/api/ask-questions.ts";
 import type { Question } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { solve } from "./solved-state.ts";
 
 /** Capacity questions need the likely ranges, which are slow. */

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
+import { routeLabel } from "#src/analysis/metrics/text/call-label.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

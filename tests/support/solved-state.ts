@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 
 export function solve(design: Design, load = 1, whatIfEffects: readonly ScenarioEffect[] = []) {
   const analysis = analysisWithEffects(design, catalog, whatIfEffects);

@@ -1,4 +1,5 @@
 import { type ReactElement, type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { addJourney, removeJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
@@ -6,7 +7,6 @@ import { isGuessed, promptRule } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { namesIn, nodeName, recordName, unusedName } from "#src/core/design/names.ts";
-import { trafficTableOf } from "#src/core/paths/traffic-table.ts";
 import { TrafficTable } from "#src/editor/analysis-pane/journeys/traffic-table.tsx";
 import { PaneLink, PaneNote } from "#src/editor/analysis-pane/pane-text.tsx";
 import { createActionRegistry } from "#src/editor/session/actions.ts";

@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import { currentWording, textEngine } from "#src/app/workers/text-engine.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { withCurrentProducts, withStoredProducts } from "#src/core/inference/current-products.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
 import type { TextHistory } from "#src/io/live-text/text-view.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { calibrate } from "#src/core/calibration/calibrate.ts";
-import { compareAllMeasurements, compareMeasurements } from "#src/core/calibration/compare-measurements.ts";
+import { calibrate } from "#src/analysis/calibration/calibrate.ts";
+import { compareAllMeasurements, compareMeasurements } from "#src/analysis/calibration/compare-measurements.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { CalibrationRequests } from "#src/editor/calibration/calibration-engine.ts";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { ImportRequests } from "#src/editor/import/import-engine.ts";
 import { previewAnswer, questionsOf } from "#src/io/design-questions.ts";
 

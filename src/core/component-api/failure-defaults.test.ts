@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { nodeFailures } from "#src/core/compile/results/availability/failure-components.ts";
+import { nodeFailures } from "#src/analysis/compile/results/availability/failure-components.ts";
 
 function kindOf(id: string) {
   const kind = catalog.get(id);

@@ -1,12 +1,12 @@
 import { X } from "lucide-react";
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import { catalog } from "#library/catalog.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import type { Explanation } from "#src/analysis/metrics/definitions/explanation.ts";
+import { isTailStatistic } from "#src/analysis/metrics/definitions/journey-metrics.ts";
+import { describeEstimate, describeSimulated, isEstimate } from "#src/analysis/metrics/text/describe-refinement.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
-import { isTailStatistic } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { useTail } from "#src/editor/shared/journeys/use-tail.ts";
 import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,6 +1,6 @@
 import { TriangleAlert } from "lucide-react";
 import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } from "react";
-import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import type { MetricTile } from "#src/analysis/metrics/metric-tile.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PanePage } from "#src/editor/session/pane-pages.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

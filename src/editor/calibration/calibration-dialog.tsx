@@ -1,8 +1,8 @@
 import { FileUp } from "lucide-react";
 import { type ClipboardEvent, type JSX, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import type { Calibration } from "#src/core/calibration/calibrate.ts";
-import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
+import type { Calibration } from "#src/analysis/calibration/calibrate.ts";
+import { visibleChanges } from "#src/analysis/calibration/format-comparison.ts";
 import { applyCalibration } from "#src/core/design/commands/apply-calibration.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { type MeasurementTarget, measurementsOf, targetNameOf } from "#src/core/design/measurements.ts";

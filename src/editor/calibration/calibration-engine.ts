@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-import type { Calibration, CalibrationRequest } from "#src/core/calibration/calibrate.ts";
-import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
+import type { Calibration, CalibrationRequest } from "#src/analysis/calibration/calibrate.ts";
+import type { MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import type { Result } from "#src/core/util/result.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "react";
-import type { Calibration } from "#src/core/calibration/calibrate.ts";
-import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
+import type { Calibration } from "#src/analysis/calibration/calibrate.ts";
+import { visibleChanges } from "#src/analysis/calibration/format-comparison.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { describeRun, readingHeadings, readingRows } from "#src/io/measurements/reading-rows.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "react";
-import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
-import { formatDifference, formatMetric, isMatch, metricTitles } from "#src/core/calibration/format-comparison.ts";
+import type { MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
+import { formatDifference, formatMetric, isMatch, metricTitles } from "#src/analysis/calibration/format-comparison.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";

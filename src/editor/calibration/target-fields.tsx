@@ -1,7 +1,7 @@
 import type { JSX } from "react";
 import { catalog } from "#library/catalog.ts";
-import type { Calibration } from "#src/core/calibration/calibrate.ts";
-import { canCalibrate, defaultTargetOf } from "#src/core/calibration/targets.ts";
+import type { Calibration } from "#src/analysis/calibration/calibrate.ts";
+import { canCalibrate, defaultTargetOf } from "#src/analysis/calibration/targets.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type MeasurementTarget, targetNameOf } from "#src/core/design/measurements.ts";
 import { nodeName } from "#src/core/design/names.ts";

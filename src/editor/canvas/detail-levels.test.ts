@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { layoutCard } from "#src/core/appearance/card-content.ts";
-import { layoutName } from "#src/core/appearance/card-layout.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { layoutName } from "#src/analysis/appearance/card-layout.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { indexById } from "#src/core/util/collections.ts";

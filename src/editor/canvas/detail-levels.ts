@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";

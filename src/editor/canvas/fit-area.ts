@@ -1,4 +1,4 @@
-import { cardScales } from "#src/core/appearance/card-layout.ts";
+import { cardScales } from "#src/analysis/appearance/card-layout.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { areaOf, type Box, containsBox, overlaps, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { maxOf, unique } from "#src/core/util/collections.ts";

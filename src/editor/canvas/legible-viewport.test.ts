@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { isUncovered } from "./fit-area.ts";
 import { legibleViewport, startingNodeIds } from "./legible-viewport.ts";

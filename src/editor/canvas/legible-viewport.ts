@@ -1,4 +1,4 @@
-import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { cardScales, legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";

@@ -1,5 +1,5 @@
 import { createElement, type ReactNode } from "react";
-import type { Mark } from "#src/core/appearance/marks/mark.ts";
+import type { Mark } from "#src/analysis/appearance/marks/mark.ts";
 
 /** Renders marks inside an `svg` element. Build them with `canvasPalette`, so that they follow the theme. */
 export function Marks({ marks }: { readonly marks: readonly Mark[] }): ReactNode {

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "react";
+import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulation/request-animator.ts";
+import type { RequestDot } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
-import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
-import type { RequestDot } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,4 +1,4 @@
-import { indexReports } from "#src/core/appearance/edge-appearance.ts";
+import { indexReports } from "#src/analysis/appearance/edge-appearance.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { memoize } from "#src/core/util/memoize.ts";

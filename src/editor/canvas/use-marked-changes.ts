@@ -1,4 +1,4 @@
-import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import { comparisonSlice, proposalChangesSlice, undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 

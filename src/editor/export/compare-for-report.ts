@@ -1,4 +1,4 @@
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";

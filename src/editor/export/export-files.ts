@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
+import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
+import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { measuredTargetsOf } from "#src/core/calibration/targets.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
+import { measuredTargetsOf } from "#src/analysis/calibration/targets.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";

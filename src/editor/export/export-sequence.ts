@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
+import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, recordName } from "#src/core/design/names.ts";
-import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
-import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
-import { reportedQuestions } from "#src/core/what-if/saved-questions.ts";
+import { withOfferedFixes } from "#src/analysis/advice/offered-fixes.ts";
+import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -1,8 +1,8 @@
 import { Ellipsis, TriangleAlert } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
+import { type ShortVerdict, shortVerdict } from "#src/analysis/metrics/text/short-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { type ShortVerdict, shortVerdict } from "#src/core/metrics/text/short-verdict.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Question } from "#src/core/assumptions/questions/question.ts";
+import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";

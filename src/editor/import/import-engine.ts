@@ -1,4 +1,4 @@
-import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
+import type { AnswerResult, Question } from "#src/analysis/assumptions/questions/question.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { Result } from "#src/core/util/result.ts";

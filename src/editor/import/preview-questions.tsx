@@ -1,7 +1,7 @@
 import { MessageCircleQuestion } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { maxQuestions, type Question } from "#src/core/assumptions/questions/question.ts";
+import { maxQuestions, type Question } from "#src/analysis/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { excluding } from "#src/core/util/collections.ts";

@@ -1,8 +1,8 @@
 import { type JSX, type ReactNode, useEffect, useRef } from "react";
+import { serverFit } from "#src/analysis/inference/owner-kinds.ts";
 import { setEndpoint } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import type { Design, DesignNode, Endpoint } from "#src/core/design/document.ts";
 import { endpointName, entityName } from "#src/core/design/names.ts";
-import { serverFit } from "#src/core/inference/owner-kinds.ts";
 import { EndpointEditor } from "#src/editor/shared/data-model/endpoint-editor.tsx";
 import { EntityEditor } from "#src/editor/shared/data-model/entity-editor.tsx";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";

@@ -1,17 +1,17 @@
 import type { JSX } from "react";
-import { productsOf } from "#src/core/appearance/products-of.ts";
-import { hostingsFor } from "#src/core/component-api/deployment/hostings.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { presetOf, presetsInMode } from "#src/core/component-api/matching-preset.ts";
-import type { DesignNode } from "#src/core/design/document.ts";
-import { calibrationStatusOf } from "#src/core/design/measurements.ts";
+import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import {
   chooseHosting,
   choosePreset,
   chooseProduct,
   clearMachineOverrides,
   machineOverrides,
-} from "#src/core/editing/deployment-commands.ts";
+} from "#src/analysis/editing/deployment-commands.ts";
+import { hostingsFor } from "#src/core/component-api/deployment/hostings.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { presetOf, presetsInMode } from "#src/core/component-api/matching-preset.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { findById, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,8 +1,8 @@
 import { Fragment } from "react";
+import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
+import type { EstimateRow } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
-import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
-import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";

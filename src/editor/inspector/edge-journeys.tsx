@@ -1,7 +1,7 @@
-import { formatCallDetails } from "#src/core/assumptions/guessed-traffic.ts";
+import { formatCallDetails } from "#src/analysis/assumptions/guessed-traffic.ts";
+import { applyConnectionEdit, routableUsesOf } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { applyConnectionEdit, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

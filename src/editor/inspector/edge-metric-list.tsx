@@ -1,7 +1,7 @@
-import { circuitBreakerMetrics } from "#src/core/metrics/definitions/circuit-breaker-metrics.ts";
-import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
-import { edgeResourceMetrics, edgeResourceUsage } from "#src/core/metrics/definitions/edge-resource-metrics.ts";
-import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
+import { circuitBreakerMetrics } from "#src/analysis/metrics/definitions/circuit-breaker-metrics.ts";
+import { edgeMetrics } from "#src/analysis/metrics/definitions/edge-metrics.ts";
+import { edgeResourceMetrics, edgeResourceUsage } from "#src/analysis/metrics/definitions/edge-resource-metrics.ts";
+import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { metricEntries } from "#src/editor/shared/metric-entry.tsx";

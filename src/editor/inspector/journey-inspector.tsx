@@ -1,6 +1,7 @@
 import { Trash2 } from "lucide-react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { withRouteNote } from "#src/analysis/editing/journeys/guessed-routes.ts";
 import { removeJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
@@ -9,7 +10,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { JourneyUses } from "#src/editor/shared/data-model/journey-uses.tsx";

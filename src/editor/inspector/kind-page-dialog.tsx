@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { loadKindPage } from "#src/editor/shared/kind-assets.ts";
 import prose from "#src/editor/shared/markdown-view.module.css";

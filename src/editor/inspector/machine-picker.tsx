@@ -1,11 +1,11 @@
 import { Check, ChevronDown } from "lucide-react";
 import { type JSX, type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
-import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
+import { chooseMachine } from "#src/analysis/editing/deployment-commands.ts";
+import { utilizationState } from "#src/analysis/metrics/text/utilization-text.ts";
+import type { MachineOutcome } from "#src/analysis/planning/try-machines.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
-import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
-import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";

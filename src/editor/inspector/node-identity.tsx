@@ -1,12 +1,12 @@
 import { BookOpen, MessageCircleQuestionMark, Replace } from "lucide-react";
 import { type JSX, useState } from "react";
+import { setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
-import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
 import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
 import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";

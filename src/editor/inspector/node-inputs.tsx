@@ -1,10 +1,10 @@
 import { Maximize2, Minimize2 } from "lucide-react";
 import type { JSX } from "react";
 import { catalog } from "#library/catalog.ts";
-import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
-import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
+import { replicatedShards } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
+import { countDrawnReplicas, failoverPlanOf } from "#src/analysis/metrics/diagrams/shard-diagram.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
-import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "react";
+import { dataRisksOf, formatRiskCount, isOverload } from "#src/analysis/risks/open-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { dataRisksOf, formatRiskCount, isOverload } from "#src/core/risks/open-risks.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { useNodeRisks } from "#src/editor/shared/risks/use-risks.ts";

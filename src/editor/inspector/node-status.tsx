@@ -1,8 +1,8 @@
 import type { JSX } from "react";
+import { describeNodeLoad } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { describeShardQueries, inCallerRequests } from "#src/analysis/metrics/text/shard-queries.ts";
+import { describeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
-import { describeNodeLoad } from "#src/core/metrics/text/lead-sentence.ts";
-import { describeShardQueries, inCallerRequests } from "#src/core/metrics/text/shard-queries.ts";
-import { describeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import { type JSX, useMemo } from "react";
-import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import { describeTargetGroups, targetGuess } from "#src/core/assumptions/target-guess.ts";
+import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import { describeTargetGroups, targetGuess } from "#src/analysis/assumptions/target-guess.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";

@@ -1,14 +1,14 @@
 import type { JSX } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import {
   componentCost,
   costLineTitle,
   formatCostProduct,
   formatPriceStatus,
-} from "#src/core/metrics/definitions/cost-metrics.ts";
-import { describeMemoryPressure, formatResourceUse } from "#src/core/metrics/text/resource-text.ts";
-import { formatNodeUtilization, utilizationState } from "#src/core/metrics/text/utilization-text.ts";
+} from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { describeMemoryPressure, formatResourceUse } from "#src/analysis/metrics/text/resource-text.ts";
+import { formatNodeUtilization, utilizationState } from "#src/analysis/metrics/text/utilization-text.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatMultiple, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";

@@ -1,9 +1,9 @@
+import { routableUsesOf, setJourneyCalls } from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { callCountOf } from "#src/analysis/metrics/edge-uses.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { routableUsesOf, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
-import { callCountOf } from "#src/core/metrics/edge-uses.ts";
 import { isObject } from "#src/core/util/collections.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,6 +1,6 @@
 import { Info } from "lucide-react";
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";

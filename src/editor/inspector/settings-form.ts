@@ -1,7 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { type EnteredSetting, enterSetting } from "#src/core/assumptions/enter-setting.ts";
-import { missCallsOf } from "#src/core/assumptions/miss-calls.ts";
-import { hasUnlimitedCapacity } from "#src/core/compile/resolve/vendor-defaults.ts";
+import { type EnteredSetting, enterSetting } from "#src/analysis/assumptions/enter-setting.ts";
+import { missCallsOf } from "#src/analysis/assumptions/miss-calls.ts";
+import { hasUnlimitedCapacity } from "#src/analysis/compile/resolve/vendor-defaults.ts";
+import { chooseHosting, chooseMachine, chooseProduct } from "#src/analysis/editing/deployment-commands.ts";
+import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import {
   describeUnusedDefault,
   displayedSettings,
@@ -20,8 +22,6 @@ import type {
 } from "#src/core/design/document.ts";
 import { type CalibrationStatus, calibrationStatusOf } from "#src/core/design/measurements.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { chooseHosting, chooseMachine, chooseProduct } from "#src/core/editing/deployment-commands.ts";
-import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { filterKeys, type UnknownRecord } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

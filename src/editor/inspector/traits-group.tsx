@@ -1,9 +1,9 @@
 import type { JSX } from "react";
-import { applicableTraits, formatTraitOwner, guessedTraits } from "#src/core/assumptions/trait-guess.ts";
+import { applicableTraits, formatTraitOwner, guessedTraits } from "#src/analysis/assumptions/trait-guess.ts";
+import { traitTexts } from "#src/analysis/inference/traits/trait-texts.ts";
+import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/analysis/inference/traits/traits.ts";
 import { setTraits } from "#src/core/design/commands/setting-commands.ts";
 import type { TraitId } from "#src/core/design/traits.ts";
-import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
-import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/core/inference/traits/traits.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

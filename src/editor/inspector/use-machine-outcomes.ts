@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from "react";
+import type { MachineOutcome } from "#src/analysis/planning/try-machines.ts";
 import type { MachineChoice } from "#src/core/component-api/deployment/with-machine.ts";
-import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
 import { useIsRedacted, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 /** Canceling a batch would restart the worker, so batches are small and run to their end. */

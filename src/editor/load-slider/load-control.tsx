@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
-import { totalUserCount } from "#src/core/compile/journey-rates.ts";
-import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
-import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { totalUserCount } from "#src/analysis/compile/journey-rates.ts";
+import { totalPeakRate } from "#src/analysis/compile/peak-rates.ts";
+import { maxLoadOf, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

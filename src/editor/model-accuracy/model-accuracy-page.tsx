@@ -1,11 +1,11 @@
 import { ArrowLeft, Download } from "lucide-react";
-import { type AccuracyRow, formatErrorPercent } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
-import { hardCaseAccuracy, modelAccuracyTable } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
+import { type AccuracyRow, formatErrorPercent } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
+import { hardCaseAccuracy, modelAccuracyTable } from "#src/analysis/metrics/accuracy/model-accuracy-table.ts";
 import {
   type SolverDifferenceRow,
   solverDifferenceCaption,
   solverDifferences,
-} from "#src/core/metrics/accuracy/solver-differences.ts";
+} from "#src/analysis/metrics/accuracy/solver-differences.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { download } from "#src/editor/shared/download.ts";

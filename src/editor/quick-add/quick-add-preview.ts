@@ -1,13 +1,13 @@
 import { kindDirectory, kindTitle } from "#library/catalog.ts";
-import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
-import { withMembers } from "#src/core/appearance/views/view-members.ts";
+import { diagramOf, withDiagramLayout } from "#src/analysis/appearance/views/view-diagram.ts";
+import { withMembers } from "#src/analysis/appearance/views/view-members.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { joiningJourney } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { joiningJourney } from "#src/core/editing/journeys/toggle-connection.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

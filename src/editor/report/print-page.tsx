@@ -11,7 +11,7 @@ import {
 } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
-import { colorProperties } from "#src/core/appearance/palette.ts";
+import { colorProperties } from "#src/analysis/appearance/palette.ts";
 import { closePrintPage, type PrintPreviewState } from "#src/editor/shared/print-preview.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";

@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { keepLoad } from "#src/analysis/editing/keep-load.ts";
+import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/analysis/metrics/headline-metrics.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
-import { keepLoad } from "#src/core/editing/keep-load.ts";
-import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/precision.ts";

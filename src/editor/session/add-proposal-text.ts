@@ -1,4 +1,4 @@
-import { findProposal } from "#src/core/proposals/proposal-commands.ts";
+import { findProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { succeed } from "#src/core/util/result.ts";

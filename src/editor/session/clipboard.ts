@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { liveText, withLiveTables } from "#src/core/appearance/live-tables.ts";
-import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { liveText, withLiveTables } from "#src/analysis/appearance/live-tables.ts";
+import { isLinkedToRequirements, linkedRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -26,7 +27,6 @@ import {
   canvasItems,
   undeletableItems,
 } from "#src/core/design/queries.ts";
-import { withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

@@ -1,4 +1,6 @@
 import { createStore } from "zustand/vanilla";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
+import { newProposalId, newProposalName, saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { applyChange } from "#src/core/design/change.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
@@ -7,8 +9,6 @@ import { loadRange } from "#src/core/design/limits.ts";
 import { noRemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type View, visibleSubset } from "#src/core/design/views/view.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import { newProposalId, newProposalName, saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { sameMembers } from "#src/core/util/collections.ts";
 import { addListener } from "#src/core/util/listeners.ts";
 import { clamp } from "#src/core/util/numbers.ts";

@@ -1,7 +1,7 @@
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { applyChange, type Change } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 
 export function inferEdit(

@@ -1,5 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
+import type { EvaluatedState } from "#src/analysis/comparison/finding-diff.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { hasChanged } from "./has-changed.ts";
 import type { SessionState } from "./session.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { directionOf, type FlowDirection, headingsOf } from "#src/core/design/layout/flow-direction.ts";

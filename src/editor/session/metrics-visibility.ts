@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { SessionState } from "./session.ts";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { acceptProposal, setProposalNote } from "#src/analysis/proposals/proposal-commands.ts";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { withoutImages } from "#src/core/design/images.ts";
-import { acceptProposal, setProposalNote } from "#src/core/proposals/proposal-commands.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { designWithImages } from "#tests/support/design/sample-images.ts";
 import { openEditableSession } from "#tests/support/editor/editable-session.ts";

@@ -1,9 +1,9 @@
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { reject } from "#src/core/design/commands/command-result.ts";
 import { metadataField } from "#src/core/design/design-metadata.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
-import { saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SessionState } from "./session.ts";
 

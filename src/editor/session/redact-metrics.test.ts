@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
+import { whatIfCaption } from "#src/analysis/appearance/what-if-caption.ts";
 import { writeCompose } from "#src/io/formats/compose/write.ts";
 import { writeStructurizr } from "#src/io/formats/structurizr/write.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,5 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
+import type { EvaluatedState } from "#src/analysis/comparison/finding-diff.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
@@ -7,7 +8,6 @@ import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";

@@ -1,8 +1,8 @@
+import { fitCardStyles } from "#src/analysis/editing/drawing/fit-card-styles.ts";
+import { growShape } from "#src/analysis/editing/drawing/resize-item.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import { fitCardStyles } from "#src/core/editing/drawing/fit-card-styles.ts";
-import { growShape } from "#src/core/editing/drawing/resize-item.ts";
 
 /** Extends a command, so that a shape grows to fit its new text or text size, and a card fits its new style. */
 export function withShapeGrowth<Args>(command: Command<Args>): Command<Args> {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { shapeTextBox } from "#src/core/appearance/marks/box-marks.ts";
+import { shapeTextBox } from "#src/analysis/appearance/marks/box-marks.ts";
+import { setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Command, Design, DesignNode } from "#src/core/design/document.ts";
@@ -9,7 +10,6 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { layoutText, textFonts } from "#src/core/design/geometry/layout-text.ts";
-import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { withShapeGrowth } from "./shape-growth.ts";
 

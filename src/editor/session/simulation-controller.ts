@@ -1,7 +1,7 @@
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import type { ExpectedRun } from "#src/analysis/metrics/simulation/expected-run.ts";
+import { endEffectsAt } from "#src/analysis/metrics/simulation/playback-schedule.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import type { ExpectedRun } from "#src/core/metrics/simulation/expected-run.ts";
-import { endEffectsAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { SessionState } from "./session.ts";

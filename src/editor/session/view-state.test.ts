@@ -6,8 +6,8 @@ import {
   journeySubject,
   neighborsSubject,
   questionSubject,
-} from "#src/core/appearance/views/create-view.ts";
-import { outsideEndsOf, withMembers, withoutMembers } from "#src/core/appearance/views/view-members.ts";
+} from "#src/analysis/appearance/views/create-view.ts";
+import { outsideEndsOf, withMembers, withoutMembers } from "#src/analysis/appearance/views/view-members.ts";
 import { addAnnotation, addImage } from "#src/core/design/commands/annotation-commands.ts";
 import { dropItems, groupItems } from "#src/core/design/commands/group-commands.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";

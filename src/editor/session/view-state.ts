@@ -1,4 +1,4 @@
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { applyChange, diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";

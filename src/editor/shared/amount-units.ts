@@ -1,5 +1,5 @@
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import type { SettingField, Unit } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { formatBytes, formatDurationMs, formatMoney, formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 

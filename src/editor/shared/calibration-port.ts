@@ -1,5 +1,5 @@
 import type { ComponentType } from "react";
-import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
+import type { MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { palettes, tokenOf } from "#src/core/appearance/palette.ts";
+import { palettes, tokenOf } from "#src/analysis/appearance/palette.ts";
 import { cssIn, tokensIn } from "#tests/support/editor/color-tokens.ts";
 
 const tokensCss = readFileSync(new URL("../widgets/tokens.css", import.meta.url), "utf8");

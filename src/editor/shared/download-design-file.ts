@@ -1,5 +1,5 @@
+import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { download, fileName } from "./download.ts";

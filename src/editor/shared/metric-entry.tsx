@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import {
   type DisplayMetric,
   formatMetricCompact,
   metricHeading,
-} from "#src/core/metrics/definitions/metric-definition.ts";
+} from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 import type { MetricOwner } from "#src/io/report/tables/data-table.ts";

@@ -1,13 +1,13 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { questionOf, savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
-import { questionOf, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { type Action, requireAnalysis } from "../session/actions.ts";
 import { metricsHiddenMessage } from "../session/metrics-visibility.ts";
 import type { Session, SessionState } from "../session/session.ts";

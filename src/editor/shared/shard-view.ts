@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { type Topology, topologyOf } from "#src/analysis/metrics/diagrams/shard-diagram-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type Topology, topologyOf } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, type Slice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 

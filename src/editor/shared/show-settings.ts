@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { hasChanged, hasSelectionChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";

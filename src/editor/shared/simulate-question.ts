@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
-import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { expectedRun } from "#src/analysis/metrics/simulation/expected-run.ts";
+import { questionOf, questionTitle, savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { questionOf, questionTitle, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Session } from "../session/session.ts";
 import { openQuestionSlice } from "../ui-store/open-question.ts";
 import { uiStore } from "../ui-store/ui-store.ts";
@@ -42,7 +42,7 @@ export async function simulateQuestion(session: Session): Promise<void> {
   if (question.type === "growth") return simulate(session);
   if (question.type === "combinations") return simulate(session, answer?.combinations?.pairs[0]?.effects);
   if (question.type === "swap") {
-    const { swapProduct } = await import("#src/core/planning/swap/swap-product.ts");
+    const { swapProduct } = await import("#src/analysis/planning/swap/swap-product.ts");
     const swapped = swapProduct(design, question);
     return simulate(
       session,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { followSession } from "#tests/support/editor/session.ts";
 import { seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

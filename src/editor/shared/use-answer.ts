@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from "react";
-import type { ComparedAnswer } from "#src/core/comparison/option-comparison.ts";
+import type { ComparedAnswer } from "#src/analysis/comparison/option-comparison.ts";
+import { questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { answerRevisionSlice } from "#src/editor/ui-store/open-question.ts";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";

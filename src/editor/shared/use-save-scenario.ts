@@ -1,8 +1,8 @@
+import { formatEffectLabel } from "#src/analysis/what-if/format-effect.ts";
+import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
 import { addScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { formatEffectLabel } from "#src/core/what-if/format-effect.ts";
-import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { showQuestion } from "#src/editor/ui-store/open-question.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 

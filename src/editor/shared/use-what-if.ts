@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import { currentResult, queryFor } from "../session/background-analyses.ts";
 import { useSession, useSessionCommands } from "../ui-store/use-session.ts";
 

@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage, shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,5 +1,5 @@
 import { catalog, kindTitle } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";

@@ -1,5 +1,5 @@
 import { X, Zap } from "lucide-react";
-import { describeEffect } from "#src/core/what-if/format-effect.ts";
+import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
+import { type OwnerFit, serverFit, storeFit } from "#src/analysis/inference/owner-kinds.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { type OwnerFit, serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { requireContent } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";

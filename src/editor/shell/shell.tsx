@@ -1,6 +1,6 @@
 import { X } from "lucide-react";
 import { type ReactNode, type RefCallback, useCallback, useEffect, useLayoutEffect, useState } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

@@ -1,8 +1,8 @@
-import { defaultEffectAmounts } from "#src/core/compile/scenario.ts";
+import { defaultEffectAmounts } from "#src/analysis/compile/scenario.ts";
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 /** Names an effect without its target, such as "outage". */
 export function formatFailureType({ type, amount }: ScenarioEffect): string {

@@ -1,4 +1,4 @@
-import { isActiveAt } from "#src/core/metrics/simulation/playback-schedule.ts";
+import { isActiveAt } from "#src/analysis/metrics/simulation/playback-schedule.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useRef } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { useIsSimulating, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import {
   useIsAnalyzed,

@@ -1,8 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { parseMermaid } from "#src/io/formats/mermaid/parse-mermaid.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";

@@ -1,7 +1,7 @@
 import type { EditorState } from "@codemirror/state";
 import { catalog } from "#library/catalog.ts";
-import { cardAppearance, formatCardMetric } from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf } from "#src/core/appearance/card-facts.ts";
+import { cardAppearance, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

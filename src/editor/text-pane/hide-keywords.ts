@@ -1,6 +1,6 @@
+import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";

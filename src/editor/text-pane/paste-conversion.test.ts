@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findUnread } from "#src/core/compile/results/find-unread.ts";
+import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";

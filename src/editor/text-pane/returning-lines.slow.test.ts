@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { storeFit } from "#src/analysis/inference/owner-kinds.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";

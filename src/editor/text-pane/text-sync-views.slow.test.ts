@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createView } from "#src/core/appearance/views/create-view.ts";
+import { createView } from "#src/analysis/appearance/views/create-view.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";

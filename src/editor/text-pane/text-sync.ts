@@ -1,5 +1,5 @@
 import { ChangeSet, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
-import { withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
+import { withDiagramLayout } from "#src/analysis/appearance/views/view-diagram.ts";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";

@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,8 +1,8 @@
 import { useMemo } from "react";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { type LiveState, liveStateAt } from "#src/analysis/metrics/simulation/live-state.ts";
+import { secondsPerPoint } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { type LiveState, liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
-import { secondsPerPoint } from "#src/core/metrics/simulation/live-traffic.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -1,11 +1,11 @@
-import type { Design } from "#src/core/design/document.ts";
 import {
   defaultHeadroom,
   defaultScalingLoad,
   type ScalingPlan,
   type ScalingStep,
   type SizedStep,
-} from "#src/core/planning/scaling/scaling-plan.ts";
+} from "#src/analysis/planning/scaling/scaling-plan.ts";
+import type { Design } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineNullableSlice, defineSlice, uiStore, useUi } from "./ui-store.ts";
 import { type OpenEditor, useEditor } from "./use-session.ts";

@@ -1,7 +1,7 @@
-import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { dependsOnSizingLoad, sizedFor } from "#src/core/compile/sizing-load.ts";
+import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
+import { dependsOnSizingLoad, sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import type { AnalysisRequest, AnalysisStage, LoadRequest } from "#src/editor/session/ports.ts";
 import { type AnalysisMessage, createStageEncoder, type StageMessage } from "./analysis-protocol.ts";
 import { createStages, type StageContext, type Steps, sliceMs } from "./analysis-stages.ts";

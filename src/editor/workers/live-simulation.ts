@@ -1,10 +1,10 @@
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
-import { seriesPoints, simulatedTrace, toSimulatedEvent } from "#src/core/compile/simulation/simulation-series.ts";
-import { timelineOf } from "#src/core/compile/simulation/simulation-timeline.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { seriesPoints, simulatedTrace, toSimulatedEvent } from "#src/analysis/compile/simulation/simulation-series.ts";
+import { timelineOf } from "#src/analysis/compile/simulation/simulation-timeline.ts";
+import type { DesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
-import type { DesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type {
   InjectedFailure,
   SimulationCommand,

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
+import { isEstimate } from "#src/analysis/metrics/text/describe-refinement.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { currentLikelyRanges, queryFor } from "#src/editor/session/background-analyses.ts";
 import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
 import { openSession } from "#tests/support/editor/session.ts";

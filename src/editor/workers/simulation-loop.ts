@@ -1,5 +1,5 @@
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { SimulationRequest } from "#src/editor/session/simulation-ports.ts";
 import { createLiveSimulation, type LiveSimulation, type SimulationHost } from "./live-simulation.ts";

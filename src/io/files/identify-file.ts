@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
 import type { ParseWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { palettes, swatchOf } from "#src/core/appearance/palette.ts";
+import { palettes, swatchOf } from "#src/analysis/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { styleValues } from "#src/core/design/style/style.ts";

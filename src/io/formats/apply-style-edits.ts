@@ -1,10 +1,10 @@
+import { minSizeOf } from "#src/analysis/editing/drawing/resize-item.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
-import { minSizeOf } from "#src/core/editing/drawing/resize-item.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

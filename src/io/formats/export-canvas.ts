@@ -1,8 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
-import { palettes, swatchOf } from "#src/core/appearance/palette.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
-import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
+import { palettes, swatchOf } from "#src/analysis/appearance/palette.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
+import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import { attachedItemId } from "#src/core/design/annotations.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { without } from "#src/core/design/commands/command-result.ts";

@@ -1,14 +1,14 @@
-import { edgeStepNumbers } from "#src/core/appearance/drawn-steps.ts";
+import { edgeStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
 import {
   type EdgeAppearance,
   type EdgeRouting,
   edgeAppearance,
   indexReports,
-} from "#src/core/appearance/edge-appearance.ts";
-import { nodeCaption, setSizeOf } from "#src/core/appearance/node-appearance.ts";
-import { unnamedProductOf } from "#src/core/appearance/products-of.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+} from "#src/analysis/appearance/edge-appearance.ts";
+import { nodeCaption, setSizeOf } from "#src/analysis/appearance/node-appearance.ts";
+import { unnamedProductOf } from "#src/analysis/appearance/products-of.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { createExportLabeler, type EdgeLabel, labelName, type NodeLabel } from "./export-labeler.ts";

@@ -1,3 +1,4 @@
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { withHolders } from "#src/core/design/entities/holders.ts";
@@ -8,7 +9,6 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { ascending, definedFields, filterKeys, keyBy } from "#src/core/util/collections.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import { asList, asRecord, asString, type JsonRecord } from "../import/json-source.ts";

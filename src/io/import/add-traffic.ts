@@ -1,12 +1,12 @@
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { createSketch, roleOf, type SketchNode } from "#src/analysis/inference/sketch.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { createSketch, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
 import { descending, sum } from "#src/core/util/collections.ts";
 import { formatCount, formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { applyScenario } from "#src/core/compile/scenario.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { applyScenario } from "#src/analysis/compile/scenario.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { client, designOf, serves } from "#tests/models/design-reports.ts";

@@ -1,10 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { presetForName, presetForNode } from "#src/analysis/inference/names/preset-for-name.ts";
+import { isBackingKind, roleOf } from "#src/analysis/inference/sketch.ts";
 import { busyCpus } from "#src/core/component-api/cpu-settings.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
-import { isBackingKind, roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields, groupBy, hasKeys, maxBy } from "#src/core/util/collections.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";

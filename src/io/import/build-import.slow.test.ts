@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productsOfKind } from "#src/core/appearance/products-of.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { productsOfKind } from "#src/analysis/appearance/products-of.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { presetForNode } from "#src/analysis/inference/names/preset-for-name.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";

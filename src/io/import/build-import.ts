@@ -1,5 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
 import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts";
@@ -8,8 +10,6 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

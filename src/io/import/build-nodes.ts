@@ -1,4 +1,4 @@
-import { cardHeightFor } from "#src/core/appearance/card-content.ts";
+import { cardHeightFor } from "#src/analysis/appearance/card-content.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";

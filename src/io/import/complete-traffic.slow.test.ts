@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { graphOf, importGraph, listEdges } from "#tests/support/io/import-graph.ts";
 import { bySize } from "#tests/support/sample-size.ts";

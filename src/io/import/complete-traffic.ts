@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { applyProposal } from "#src/core/assumptions/apply-proposal.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { trafficCoverage } from "#src/core/compile/results/traffic-coverage.ts";
+import { applyProposal } from "#src/analysis/assumptions/apply-proposal.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { trafficCoverage } from "#src/analysis/compile/results/traffic-coverage.ts";
+import { maxProposalNodes, proposeConnections } from "#src/analysis/inference/propose-connections.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames, recordName } from "#src/core/design/names.ts";
-import { maxProposalNodes, proposeConnections } from "#src/core/inference/propose-connections.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";

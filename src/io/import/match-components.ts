@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";

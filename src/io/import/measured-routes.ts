@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { Route, RouteEntry } from "#src/core/design/route.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import type { ImportedJourney } from "./imported-graph.ts";
 import type { Link } from "./orient-connections.ts";

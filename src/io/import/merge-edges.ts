@@ -1,11 +1,11 @@
+import { roleOf } from "#src/analysis/inference/sketch.ts";
+import { passThroughPath } from "#src/analysis/paths/pass-through-path.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
-import { passThroughPath } from "#src/core/paths/pass-through-path.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

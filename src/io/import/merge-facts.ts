@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { describeSettingChanges } from "#src/core/comparison/setting-changes.ts";
+import { describeSettingChanges } from "#src/analysis/comparison/setting-changes.ts";
 import { sizeSettings } from "#src/core/component-api/deployment/with-machine.ts";
 import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";

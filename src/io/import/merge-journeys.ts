@@ -1,7 +1,7 @@
+import { keepJourneyCalls } from "#src/analysis/editing/journeys/keep-journey-calls.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createView } from "#src/core/appearance/views/create-view.ts";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { createView } from "#src/analysis/appearance/views/create-view.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { needsLayout } from "#src/core/design/queries.ts";

@@ -1,4 +1,4 @@
-import { shownNodeIds, withMembers } from "#src/core/appearance/views/view-members.ts";
+import { shownNodeIds, withMembers } from "#src/analysis/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { pruneViews, withViewFields } from "#src/core/design/prune-views.ts";

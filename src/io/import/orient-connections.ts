@@ -1,4 +1,4 @@
-import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
+import { findBackwardLines } from "#src/analysis/inference/orient-lines.ts";
 import type { BuiltNode } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedConnection } from "./imported-graph.ts";

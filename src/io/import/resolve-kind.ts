@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productsOfKind } from "#src/core/appearance/products-of.ts";
+import { productsOfKind } from "#src/analysis/appearance/products-of.ts";
+import { matchNames } from "#src/analysis/inference/names/match-names.ts";
+import { parseName, productsIn } from "#src/analysis/inference/names/parse-name.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
-import { matchNames } from "#src/core/inference/names/match-names.ts";
-import { parseName, productsIn } from "#src/core/inference/names/parse-name.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { namesProduct } from "../text-syntax/name-qualifiers.ts";
 import type { ImportedComponent, KindGuess } from "./imported-graph.ts";

@@ -1,8 +1,8 @@
 import { kindTitle } from "#library/catalog.ts";
-import { typeAlternatives } from "#src/core/assumptions/component-guesses.ts";
-import { type Decision, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import type { Guess } from "#src/core/assumptions/guess.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
+import { typeAlternatives } from "#src/analysis/assumptions/component-guesses.ts";
+import { type Decision, replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import type { Guess } from "#src/analysis/assumptions/guess.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";

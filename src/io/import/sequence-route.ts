@@ -1,7 +1,7 @@
+import { roleOf } from "#src/analysis/inference/sketch.ts";
+import { forwardsRequests, picksPaths, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
-import { forwardsRequests, picksPaths, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { addTo, definedFields, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { chooseMachine } from "#src/analysis/editing/deployment-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { publicAccess } from "./evidence.ts";

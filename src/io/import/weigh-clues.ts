@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { parseName, productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
-import { parseName, productsIn } from "#src/core/inference/names/parse-name.ts";
 import { namesProduct } from "../text-syntax/name-qualifiers.ts";
 
 /** The types that a shape can stand for: a cylinder, a pipe, and a bucket or folder. */

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems, withoutDependents } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { printOutgoingDesign } from "../outgoing-design.ts";

@@ -1,3 +1,4 @@
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { listedHolders, shardKeyOf } from "#src/core/design/entities/holders.ts";
@@ -5,7 +6,6 @@ import { withUses } from "#src/core/design/entities/uses.ts";
 import { type Guessable, isExplicitlyDisplayOnly, isGuessed, singleRateRule } from "#src/core/design/guesses.ts";
 import { isClientTraffic, nodeName } from "#src/core/design/names.ts";
 import { joinsPrevious, type RouteEntry } from "#src/core/design/route.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields, getOrCreate, groupBy, keyBy, mapValues, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

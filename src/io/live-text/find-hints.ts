@@ -1,8 +1,8 @@
-import { callsAt } from "#src/core/assumptions/component-connections.ts";
-import { componentGuesses } from "#src/core/assumptions/component-guesses.ts";
-import { connectionGuess } from "#src/core/assumptions/connection-guess.ts";
-import type { Guess } from "#src/core/assumptions/guess.ts";
-import { rateGuesses } from "#src/core/assumptions/rate-guesses.ts";
+import { callsAt } from "#src/analysis/assumptions/component-connections.ts";
+import { componentGuesses } from "#src/analysis/assumptions/component-guesses.ts";
+import { connectionGuess } from "#src/analysis/assumptions/connection-guess.ts";
+import type { Guess } from "#src/analysis/assumptions/guess.ts";
+import { rateGuesses } from "#src/analysis/assumptions/rate-guesses.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { ascending, groupBy } from "#src/core/util/collections.ts";

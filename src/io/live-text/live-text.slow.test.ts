@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import { setParent } from "#src/core/design/commands/group-commands.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
@@ -10,7 +11,6 @@ import type { Command, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import { editText, showText } from "./live-text.ts";
 

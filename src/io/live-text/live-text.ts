@@ -1,10 +1,10 @@
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { type ItemRef, noRemovedItems } from "#src/core/design/removed/removed-items.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
 import { definedFields, getOrCreate, idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { checkTextSize } from "../text-syntax/check-text-size.ts";
 import { formatTextError } from "../text-syntax/plan-text.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,5 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { clearReplacedRates } from "#src/analysis/editing/journeys/clear-unread.ts";
+import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { applyChange, diffDesigns, type TableChange } from "#src/core/design/change.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
@@ -15,8 +17,6 @@ import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
-import { clearReplacedRates } from "#src/core/editing/journeys/clear-unread.ts";
-import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

@@ -1,8 +1,8 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { storeFit } from "#src/analysis/inference/owner-kinds.ts";
 import type { Entity } from "#src/core/design/document.ts";
 import { listedHolders, shardKeyOf } from "#src/core/design/entities/holders.ts";
 import { entityName, nodeName } from "#src/core/design/names.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import { appendTo, definedFields, keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { noStore, type ParsedHolding } from "../text-syntax/entities/holding-reader.ts";

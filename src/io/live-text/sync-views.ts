@@ -1,4 +1,4 @@
-import { withMembers } from "#src/core/appearance/views/view-members.ts";
+import { withMembers } from "#src/analysis/appearance/views/view-members.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";

@@ -1,11 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { normalizeSpelling } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
 import { ascending, getOrCreate, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";

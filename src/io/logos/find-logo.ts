@@ -1,4 +1,4 @@
-import { productsOf } from "#src/core/appearance/products-of.ts";
+import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isImageRef } from "#src/core/design/file/image-refs.ts";

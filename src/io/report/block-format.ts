@@ -1,4 +1,4 @@
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Tone } from "./document.ts";
 

@@ -1,8 +1,8 @@
-import { compareOptions } from "#src/core/comparison/compare-options.ts";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
-import { hasSteadyState } from "#src/core/compile/results/slo-verdict.ts";
-import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
-import { formatUnread } from "#src/core/metrics/text/describe-unread.ts";
+import { compareOptions } from "#src/analysis/comparison/compare-options.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
+import { hasSteadyState } from "#src/analysis/compile/results/slo-verdict.ts";
+import { describeGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { idsOf, keyBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { caption, heading, lead, type ReportDocument, text, titled } from "./document.ts";

@@ -1,5 +1,5 @@
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { deploymentSection } from "./describe-components.ts";
 import { type Block, type Blocks, caption, heading, type ReportDocument } from "./document.ts";
 import { estimateHeight } from "./estimate-height.ts";

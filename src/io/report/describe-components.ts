@@ -1,11 +1,11 @@
-import { describeType, machineCount, nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { zoneAndRegion } from "#src/core/compile/resolve/network-distance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
-import { resolveZones } from "#src/core/compile/resolve/zone-losses.ts";
-import { runsInZones } from "#src/core/compile/resolve/zone-placement.ts";
+import { describeType, machineCount, nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { zoneAndRegion } from "#src/analysis/compile/resolve/network-distance.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { resolveZones } from "#src/analysis/compile/resolve/zone-losses.ts";
+import { runsInZones } from "#src/analysis/compile/resolve/zone-placement.ts";
+import { describeUtilization } from "#src/analysis/metrics/text/utilization-text.ts";
 import { joinClauses } from "#src/core/component-api/captions.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { descending, groupBy, indexById, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

@@ -1,6 +1,6 @@
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import type { MetricTile } from "#src/analysis/metrics/metric-tile.ts";
 import { joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
 import type { Orientation } from "./page-layout.ts";

@@ -1,7 +1,7 @@
-import { palettes } from "#src/core/appearance/palette.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
+import { bandLabel } from "#src/analysis/metrics/correct-curve.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { bandLabel } from "#src/core/metrics/correct-curve.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRate } from "#src/core/util/format.ts";

@@ -1,5 +1,5 @@
-import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
+import { cardScales, legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";

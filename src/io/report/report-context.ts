@@ -1,15 +1,15 @@
-import type { TopAction } from "#src/core/advice/action-steps.ts";
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
-import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import type { TopAction } from "#src/analysis/advice/action-steps.ts";
+import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
+import type { VerdictChanges } from "#src/analysis/assumptions/list-guesses.ts";
+import type { MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import type { ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { Logos } from "../logos/find-logo.ts";
 
 /** The inputs for building a report. */

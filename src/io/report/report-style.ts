@@ -1,4 +1,4 @@
-import { colorProperties } from "#src/core/appearance/palette.ts";
+import { colorProperties } from "#src/analysis/appearance/palette.ts";
 import { toneColors } from "./block-format.ts";
 import {
   diagramAreas,

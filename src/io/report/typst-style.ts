@@ -1,4 +1,4 @@
-import { palettes } from "#src/core/appearance/palette.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import { slashUnitPattern } from "./block-format.ts";
 import { diagramPageMargin, fontSizes, lineHeight, type PaperSize, pageMargins, warningWidth } from "./page-layout.ts";
 

@@ -1,6 +1,6 @@
+import { traitTexts } from "#src/analysis/inference/traits/trait-texts.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
-import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
 
 /** Descriptions of the keys under `requirements` in a design file. The type requires one for every key. */
 const requirementDescriptions: Readonly<Record<keyof Requirements, string>> = {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
-import { saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";

@@ -1,5 +1,7 @@
 import { deflateSync, Inflate } from "fflate";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
@@ -9,8 +11,6 @@ import { loadRange } from "#src/core/design/limits.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
-import { saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";

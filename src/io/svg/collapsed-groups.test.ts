@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { shopDesign } from "#tests/support/design/shop-design.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { readXml } from "#tests/support/io/xml.ts";

@@ -1,5 +1,5 @@
-import { layoutCard } from "#src/core/appearance/card-content.ts";
-import { cardScales, detailLevelAt, detailLevels, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { cardScales, detailLevelAt, detailLevels, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { DrawnCard } from "./draw-tile.ts";

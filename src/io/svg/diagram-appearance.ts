@@ -1,36 +1,36 @@
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import { blastRadiusAppearance, isMarkedDown } from "#src/core/appearance/blast-radius-appearance.ts";
+import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
+import { blastRadiusAppearance, isMarkedDown } from "#src/analysis/appearance/blast-radius-appearance.ts";
 import {
   type CardAppearance,
   cardAppearance,
   downAppearance,
   noMetrics,
   sketchAppearance,
-} from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/core/appearance/card-numbers.ts";
-import { withChangeColor } from "#src/core/appearance/changed-edge.ts";
-import { dataLineOf } from "#src/core/appearance/data-line.ts";
+} from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { withChangeColor } from "#src/analysis/appearance/changed-edge.ts";
+import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
 import {
   type EdgeAppearance,
   type EdgeState,
   indexReports,
   stateOfEdgesInto,
-} from "#src/core/appearance/edge-appearance.ts";
-import { type EdgeLabel, edgeLabel } from "#src/core/appearance/edge-label.ts";
-import { enteringRate, groupAppearance, totalRate, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
-import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
-import { drawnStyleOf } from "#src/core/appearance/styled-edges.ts";
-import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+} from "#src/analysis/appearance/edge-appearance.ts";
+import { type EdgeLabel, edgeLabel } from "#src/analysis/appearance/edge-label.ts";
+import { enteringRate, groupAppearance, totalRate, worstEdgeState } from "#src/analysis/appearance/group-appearance.ts";
+import { stepNumbers } from "#src/analysis/appearance/step-numbers.ts";
+import { drawnStyleOf } from "#src/analysis/appearance/styled-edges.ts";
+import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import type { JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import type { JourneySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";

@@ -1,5 +1,5 @@
-import { annotationTextMarks, bodyMarks, leaderMark } from "#src/core/appearance/marks/annotation-marks.ts";
-import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
+import { annotationTextMarks, bodyMarks, leaderMark } from "#src/analysis/appearance/marks/annotation-marks.ts";
+import { type DiagramPalette, palettes } from "#src/analysis/appearance/palette.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";

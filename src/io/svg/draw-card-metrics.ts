@@ -1,8 +1,8 @@
-import type { CardMetric } from "#src/core/appearance/card-appearance.ts";
-import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { minRowGap, type NumberRow } from "#src/core/appearance/card-numbers.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
-import type { Bar } from "#src/core/appearance/shard-bars.ts";
+import type { CardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { minRowGap, type NumberRow } from "#src/analysis/appearance/card-numbers.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import type { Bar } from "#src/analysis/appearance/shard-bars.ts";
 import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";

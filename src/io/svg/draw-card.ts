@@ -3,14 +3,14 @@ import {
   cardColors,
   formatCardMetric,
   tagAppearance,
-} from "#src/core/appearance/card-appearance.ts";
-import { layoutCard } from "#src/core/appearance/card-content.ts";
-import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
-import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import type { NumberRow } from "#src/core/appearance/card-numbers.ts";
-import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
-import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+} from "#src/analysis/appearance/card-appearance.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { type CardIcon, riskIcons, tagIcons } from "#src/analysis/appearance/card-icons.ts";
+import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import type { NumberRow } from "#src/analysis/appearance/card-numbers.ts";
+import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
+import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
 import { type Box, bottomOf, expandBox, rightOf } from "#src/core/design/geometry/box.ts";

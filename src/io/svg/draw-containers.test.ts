@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { indexById } from "#src/core/util/collections.ts";

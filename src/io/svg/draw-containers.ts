@@ -1,10 +1,10 @@
 import { icons } from "#library/icons.ts";
-import { detailLevelAt } from "#src/core/appearance/card-layout.ts";
-import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
-import { containerAppearance, hasInnerContainer } from "#src/core/appearance/marks/box-marks.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
-import { titleLogoScale } from "#src/core/appearance/tile-shapes.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { detailLevelAt } from "#src/analysis/appearance/card-layout.ts";
+import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
+import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { titleLogoScale } from "#src/analysis/appearance/tile-shapes.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {

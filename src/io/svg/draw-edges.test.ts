@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { edgeLabelShapes } from "#src/core/appearance/edge-label.ts";
-import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
-import { arrowMarks } from "#src/core/appearance/marks/arrow-marks.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
+import { edgeLabelShapes } from "#src/analysis/appearance/edge-label.ts";
+import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import { arrowMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { distanceBetween, pointBox } from "#src/core/design/geometry/box.ts";

@@ -1,9 +1,9 @@
-import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/core/appearance/edge-label.ts";
-import { labelInk, lineAppearance, visiblePoints } from "#src/core/appearance/line-appearance.ts";
-import { lineMarks } from "#src/core/appearance/marks/line-marks.ts";
-import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
+import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/analysis/appearance/edge-label.ts";
+import { labelInk, lineAppearance, visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
+import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
+import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type Box, type BoxesById, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
 import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";

@@ -1,5 +1,5 @@
-import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { GroupAppearance } from "#src/analysis/appearance/group-appearance.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { sum } from "#src/core/util/collections.ts";

@@ -1,8 +1,8 @@
 import { iconKey, icons } from "#library/icons.ts";
-import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
-import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
-import { categoryColors, type DiagramPalette } from "#src/core/appearance/palette.ts";
-import { bareTile, glyphSize, logoSize, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
+import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import type { GroupAppearance } from "#src/analysis/appearance/group-appearance.ts";
+import { categoryColors, type DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { bareTile, glyphSize, logoSize, tileShapes, tileSize } from "#src/analysis/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Logo } from "../logos/find-logo.ts";

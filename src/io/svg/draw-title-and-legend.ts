@@ -1,4 +1,4 @@
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, bottomOf, type Size } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";

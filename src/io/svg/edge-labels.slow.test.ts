@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { withSteps } from "#src/core/appearance/drawn-steps.ts";
-import { edgeAppearance, indexReports } from "#src/core/appearance/edge-appearance.ts";
+import { withSteps } from "#src/analysis/appearance/drawn-steps.ts";
+import { edgeAppearance, indexReports } from "#src/analysis/appearance/edge-appearance.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";

@@ -1,6 +1,6 @@
-import type { MarkedScene } from "#src/core/comparison/marks/change-marks.ts";
-import { inViewOf, type MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
-import { layoutRemovedItems } from "#src/core/comparison/marks/removed-items.ts";
+import type { MarkedScene } from "#src/analysis/comparison/marks/change-marks.ts";
+import { inViewOf, type MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import { layoutRemovedItems } from "#src/analysis/comparison/marks/removed-items.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";

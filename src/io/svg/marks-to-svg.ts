@@ -1,4 +1,4 @@
-import type { Mark } from "#src/core/appearance/marks/mark.ts";
+import type { Mark } from "#src/analysis/appearance/marks/mark.ts";
 import { escapeXml, num } from "./svg-text.ts";
 
 export function marksToSvg(marks: Mark["children"]): string {

@@ -1,6 +1,6 @@
-import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
-import { layoutCard } from "#src/core/appearance/card-content.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import type { DrawnCard } from "./draw-tile.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { markChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import { markChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { proposedShop } from "#tests/support/design/proposed-shop.ts";
 import { proposalImage } from "./proposal-image.ts";

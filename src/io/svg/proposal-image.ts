@@ -1,7 +1,7 @@
-import { type MarkedChanges, markChanges } from "#src/core/comparison/marks/marked-changes.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { type MarkedChanges, markChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 
 interface ProposalImage {
   /** The design to draw and analyze. */

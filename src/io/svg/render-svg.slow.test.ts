@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { hostileDesign, hostileNames, reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml, type XmlElement } from "#tests/support/io/xml.ts";

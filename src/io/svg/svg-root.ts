@@ -1,4 +1,4 @@
-import { type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
+import { type DiagramPalette, palettes } from "#src/analysis/appearance/palette.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { xlinkNamespace } from "./draw-tile.ts";
 import type { ImageBackground } from "./image-options.ts";

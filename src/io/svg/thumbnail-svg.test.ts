@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { iconKey, icons } from "#library/icons.ts";
-import { palettes } from "#src/core/appearance/palette.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { componentState } from "#src/core/results/component-state.ts";

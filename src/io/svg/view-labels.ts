@@ -1,17 +1,17 @@
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
-import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
+import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { isGroup } from "#src/analysis/appearance/views/view-diagram.ts";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
+import { questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { DiagramMetrics } from "./diagram-appearance.ts";
 import { svgPill } from "./svg-text.ts";
 

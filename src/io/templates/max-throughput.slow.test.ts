@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
+import { maxThroughputOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
 import { roundDown } from "#src/core/util/precision.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { templates } from "./templates.ts";

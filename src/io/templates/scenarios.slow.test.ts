@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { applyScenario } from "#src/core/compile/scenario.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { applyScenario } from "#src/analysis/compile/scenario.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { templates } from "./templates.ts";

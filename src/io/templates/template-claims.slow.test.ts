@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { applyScenario } from "#src/core/compile/scenario.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { applyScenario } from "#src/analysis/compile/scenario.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 
 async function analyzeTemplate(id: string, scenarioId?: string) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { diagramOf, withDiagramLayout } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf, withDiagramLayout } from "#src/analysis/appearance/views/view-diagram.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";

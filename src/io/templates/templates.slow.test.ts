@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fitCaption, layoutName } from "#src/core/appearance/card-layout.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { fitCaption, layoutName } from "#src/analysis/appearance/card-layout.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";

@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
-import { resolveListedCalls } from "#src/core/compile/resolve/listed-calls.ts";
-import type { Operation } from "#src/core/compile/resolve/read-write-operations.ts";
+import { resolveWithoutRoutes } from "#src/analysis/compile/journey-calls.ts";
+import { resolveListedCalls } from "#src/analysis/compile/resolve/listed-calls.ts";
+import type { Operation } from "#src/analysis/compile/resolve/read-write-operations.ts";
+import type { CallFields } from "#src/analysis/editing/journeys/implied-calls.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import type { CallFields } from "#src/core/editing/journeys/implied-calls.ts";
-import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { getOrCreate, groupBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,5 +1,5 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { designHeader, parseDeclarations } from "./declarations/parse-declarations.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
 import { arrow, fence, isSentence, listsEntities, maxWordsInName } from "./parse-pasted-text.ts";

@@ -1,8 +1,8 @@
+import { storeFit } from "#src/analysis/inference/owner-kinds.ts";
+import { isSearchName, namedKind } from "#src/analysis/inference/rules/node-types.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { storeFit } from "#src/core/inference/owner-kinds.ts";
-import { isSearchName, namedKind } from "#src/core/inference/rules/node-types.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { planDeclarations } from "./declarations/plan-declarations.ts";
 import { Draft } from "./design-draft.ts";

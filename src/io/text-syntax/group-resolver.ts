@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { tierOf } from "#src/analysis/inference/orient-lines.ts";
+import { isConsumerKind, roleOf } from "#src/analysis/inference/sketch.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { tierOf } from "#src/core/inference/orient-lines.ts";
-import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
 import { getOrCreate, groupBy, idsOf, indexById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 

@@ -1,7 +1,3 @@
-import type { Design, Journey, Settings } from "#src/core/design/document.ts";
-import { limits } from "#src/core/design/limits.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import type { RouteCall } from "#src/core/design/route.ts";
 import {
   bypassesCache,
   type CallFields,
@@ -11,11 +7,15 @@ import {
   withImpliedFields,
   withSideCalls,
   withTypedShares,
-} from "#src/core/editing/journeys/implied-calls.ts";
-import { addPassage, passageOf } from "#src/core/editing/journeys/route-paths.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
-import { leadToCopies, picksPaths, routableEdges } from "#src/core/paths/pass-through-path.ts";
-import { callsToward } from "#src/core/paths/route-through.ts";
+} from "#src/analysis/editing/journeys/implied-calls.ts";
+import { addPassage, passageOf } from "#src/analysis/editing/journeys/route-paths.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
+import { leadToCopies, picksPaths, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { callsToward } from "#src/analysis/paths/route-through.ts";
+import type { Design, Journey, Settings } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
 import {
   appendTo,
   ascending,

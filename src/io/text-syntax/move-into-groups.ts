@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { zoneAndRegion } from "#src/core/compile/resolve/network-distance.ts";
-import { runsInZones, zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
+import { zoneAndRegion } from "#src/analysis/compile/resolve/network-distance.ts";
+import { runsInZones, zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
 import { withContainerPadding } from "#src/core/design/commands/update-containment.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { type Box, offsetBetween, overlaps } from "#src/core/design/geometry/box.ts";

@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
-import { productsOfKind } from "#src/core/appearance/products-of.ts";
+import { productsOfKind } from "#src/analysis/appearance/products-of.ts";
+import { modelSettingsIn } from "#src/analysis/inference/names/model-settings.ts";
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
+import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { findPresets, type PresetMatch } from "#src/core/component-api/find-presets.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
-import { findKindByName, recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Guessable, userSettings } from "#src/core/design/guesses.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { openText } from "./open-text.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";

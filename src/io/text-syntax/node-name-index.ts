@@ -1,7 +1,7 @@
+import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { productsIn } from "#src/core/inference/names/parse-name.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { getOrCreate, idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 

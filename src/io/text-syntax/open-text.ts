@@ -1,4 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { clearUnread } from "#src/analysis/editing/journeys/clear-unread.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
@@ -6,10 +10,6 @@ import type { Design, ParseWarning as DocumentWarning } from "#src/core/design/d
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { clearUnread } from "#src/core/editing/journeys/clear-unread.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
 import { checkTextSize } from "./check-text-size.ts";

@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { digits } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";

@@ -1,7 +1,7 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { checkTextSize } from "./check-text-size.ts";
 import { designHeader } from "./declarations/parse-declarations.ts";

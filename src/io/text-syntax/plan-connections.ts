@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { findBackwardLines } from "#src/analysis/inference/orient-lines.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
 import { definedFields, idsOf } from "#src/core/util/collections.ts";
 import { connectHops, type Hop, toHops } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { planExactFacts } from "./declarations/exact-items.ts";
 import { Draft } from "./design-draft.ts";
 import { planDesignFacts } from "./facts/design-facts.ts";

@@ -1,5 +1,15 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productOfPreset, productsInName } from "#src/core/appearance/products-of.ts";
+import { productOfPreset, productsInName } from "#src/analysis/appearance/products-of.ts";
+import { modelSettingsIn } from "#src/analysis/inference/names/model-settings.ts";
+import { dedicatedTier } from "#src/analysis/inference/names/preset-for-name.ts";
+import {
+  findKindByName,
+  normalizeCase,
+  normalizeSpelling,
+  recognizeName,
+  suggestKnownName,
+} from "#src/analysis/inference/names/recognize-name.ts";
+import { namedKind } from "#src/analysis/inference/rules/node-types.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
@@ -8,16 +18,6 @@ import { isOnCanvas } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
-import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
-import { dedicatedTier } from "#src/core/inference/names/preset-for-name.ts";
-import {
-  findKindByName,
-  normalizeCase,
-  normalizeSpelling,
-  recognizeName,
-  suggestKnownName,
-} from "#src/core/inference/names/recognize-name.ts";
-import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import type { Draft } from "./design-draft.ts";
 import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";

@@ -1,8 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { appendTo, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import {

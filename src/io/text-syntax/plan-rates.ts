@@ -1,5 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { impliedClientRate } from "#src/analysis/paths/connection-rates.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
@@ -7,8 +9,6 @@ import { confirmGuesses, isGuessed, singleRateRule, writeShareRule } from "#src/
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { impliedClientRate } from "#src/core/paths/connection-rates.ts";
 import { excluding, indexById, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { presetForNode } from "#src/analysis/inference/names/preset-for-name.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { interpretFacts, replicationFactorKeys, type TypedSettings } from "./facts/fact-meanings.ts";
 import type { Amounts, ParsedNode, Warn } from "./parsed-text.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { checkViews } from "#tests/models/text-syntax-properties.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";

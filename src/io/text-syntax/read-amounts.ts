@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { amountOf, decimal, digits, integer, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { factSuffixes, operationSuffixes, unlabeledFactSuffixes } from "./facts/fact-phrases.ts";

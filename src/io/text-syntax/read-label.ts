@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { findPercentage } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";

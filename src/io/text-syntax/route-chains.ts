@@ -1,9 +1,9 @@
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { edgesOffPath, routesOffPath } from "#src/analysis/inference/rules/client-paths.ts";
+import { createSketch, type SketchEdge, type SketchNode } from "#src/analysis/inference/sketch.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { edgesOffPath, routesOffPath } from "#src/core/inference/rules/client-paths.ts";
-import { createSketch, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { appendTo, getOrCreate, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";

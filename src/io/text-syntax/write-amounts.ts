@@ -1,5 +1,5 @@
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { peakFactorOf } from "#src/analysis/compile/peak-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { ascending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
-import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
+import { withExplicitRates } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { listedHolders, shardKeyOf, withHolders } from "#src/core/design/entities/holders.ts";

@@ -1,4 +1,4 @@
-import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
+import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { childrenOf } from "#src/core/design/queries.ts";

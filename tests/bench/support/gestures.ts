@@ -1,5 +1,5 @@
 import { expect, type Page } from "@playwright/test";
-import { cardScales } from "#src/core/appearance/card-layout.ts";
+import { cardScales } from "#src/analysis/appearance/card-layout.ts";
 import { boxOf, currentZoom, wheelZoomTo } from "../../e2e/support/canvas.ts";
 import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 

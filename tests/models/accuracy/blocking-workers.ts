@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { layeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
 import { designOf, present } from "../design-reports.ts";

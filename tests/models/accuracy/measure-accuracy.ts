@@ -1,4 +1,4 @@
-import type { AccuracySection } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
+import type { AccuracySection } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
 import { measureBlockingWorkerAccuracy } from "./blocking-workers.ts";
 import { measureBurstAccuracy } from "./bursts.ts";
 import { measureCacheAccuracy } from "./caches.ts";

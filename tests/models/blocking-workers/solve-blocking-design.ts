@@ -1,10 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { compareSolvers, type SolverMetric } from "../two-solvers/compare-solvers.ts";
 import { blockingDesign } from "./designs.ts";
 import { sharedBackendDesign } from "./shared-backend-designs.ts";

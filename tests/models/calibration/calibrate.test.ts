@@ -1,16 +1,16 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { calibrate } from "#src/core/calibration/calibrate.ts";
-import { compareMeasurements } from "#src/core/calibration/compare-measurements.ts";
-import { visibleChanges } from "#src/core/calibration/format-comparison.ts";
+import { calibrate } from "#src/analysis/calibration/calibrate.ts";
+import { compareMeasurements } from "#src/analysis/calibration/compare-measurements.ts";
+import { visibleChanges } from "#src/analysis/calibration/format-comparison.ts";
+import { settingAssumptions } from "#src/analysis/metrics/definitions/assumptions.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeSchema } from "#src/core/design/change-schema.ts";
 import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { calibrationStatusOf, type Measurement } from "#src/core/design/measurements.ts";
-import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
 import { api, browse, calibrated, designOf, shopFile } from "./fixtures.ts";
 

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { type CalibrationRequest, calibrate } from "#src/core/calibration/calibrate.ts";
+import { type CalibrationRequest, calibrate } from "#src/analysis/calibration/calibrate.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 

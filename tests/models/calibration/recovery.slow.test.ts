@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { compareMeasurements } from "#src/analysis/calibration/compare-measurements.ts";
 import { simulate } from "#src/api/api.ts";
-import { compareMeasurements } from "#src/core/calibration/compare-measurements.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { Measurement } from "#src/core/design/measurements.ts";
 import { bySize } from "../../support/sample-size.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { checklistOf } from "#src/analysis/what-if/drill/checklist.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { client, type DesignText, reportAfter, reportOf, serves } from "../design-reports.ts";
 import { directDesign, replicatedDesign, sharded } from "../rules/structure-designs.ts";
 import { findRisk } from "./helpers.ts";

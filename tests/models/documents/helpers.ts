@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { type DesignText, designOf, reportOf } from "../design-reports.ts";
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
+import { type DesignCapacity, summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
 import { meanPrice } from "#src/core/component-api/prices/price.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import type { Requirements } from "#src/core/design/document.ts";
-import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
-import { type DesignCapacity, summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import { client, type DesignText, designOf, present, reportOf } from "../design-reports.ts";
 import { directDesign, sharded } from "../rules/structure-designs.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
-import { type Change, variantOrProblems } from "#src/core/what-if/variant.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { type Change, variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 

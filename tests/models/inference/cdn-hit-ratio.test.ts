@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { componentGuesses } from "#src/core/assumptions/component-guesses.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { componentGuesses } from "#src/analysis/assumptions/component-guesses.ts";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { callRates } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { componentGuesses } from "#src/core/assumptions/component-guesses.ts";
-import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { componentGuesses } from "#src/analysis/assumptions/component-guesses.ts";
+import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { capacitySpreadOf } from "#src/core/component-api/default-ranges.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { callRates, idleReport } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { findSingleRates, withMixes } from "#src/analysis/inference/rules/read-write-split.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { callRates } from "#tests/support/call-rates.ts";

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { bySize } from "../../support/sample-size.ts";
 
 const names = [

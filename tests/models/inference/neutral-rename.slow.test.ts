@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadSpec } from "#src/features/interview/model/questions/question-designs.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { type RouteCall, withListedCalls } from "#src/core/design/route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { callRates } from "#tests/support/call-rates.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "../../support/sketches.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
 import { withListedCalls } from "#src/core/design/route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { callRates } from "../../support/call-rates.ts";
 import { withListedCallers, withRandomRoutes } from "../../support/realistic/random-routes.ts";

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { groupCopies } from "#src/core/compile/resolve/copies.ts";
+import { acceptGuesses, replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { groupCopies } from "#src/analysis/compile/resolve/copies.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { formatTrafficWarnings, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { formatTrafficWarnings, trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
+import { checkTraffic } from "#src/analysis/inference/check-traffic.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { checkTraffic } from "#src/core/inference/check-traffic.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { callRates, idleReport } from "../../support/call-rates.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 

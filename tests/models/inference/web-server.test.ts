@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { componentGuesses } from "#src/core/assumptions/component-guesses.ts";
+import { componentGuesses } from "#src/analysis/assumptions/component-guesses.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 
 function webServerOf(text: string) {

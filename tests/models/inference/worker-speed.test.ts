@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { idleReport } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";

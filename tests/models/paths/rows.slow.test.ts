@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { journeyIdAfter, rowToJourney } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { setCellRate } from "#src/analysis/editing/rates/set-cell-rate.ts";
+import { operations, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { journeyIdAfter, rowToJourney } from "#src/core/editing/rates/row-to-journey.ts";
-import { setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
-import { operations, trafficTableOf } from "#src/core/paths/traffic-table.ts";
 import type { AnalysisReport, JourneyReport, ServiceReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { findById, sumBy } from "#src/core/util/collections.ts";

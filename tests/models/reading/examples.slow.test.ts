@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { editDesign } from "#src/api/edit-design.ts";
-import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { readDesign } from "#src/api/api.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { weightFractionOf } from "#src/core/assumptions/connection-guess.ts";
-import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { weightFractionOf } from "#src/analysis/assumptions/connection-guess.ts";
+import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import { openFiles } from "#src/io/open-file.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { sampleQuantile } from "#src/core/uncertainty/sampling.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
+import { sampleQuantile } from "#src/analysis/uncertainty/sampling.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { accuracyChart } from "./accuracy-chart.ts";

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { listedRisks, membersOf, topFindings } from "#src/analysis/risks/listed-risks.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
-import { listedRisks, membersOf, topFindings } from "#src/core/risks/listed-risks.ts";
 
 /**
  * A real system as it was before its reported incident. A language model drew these designs knowing the outcome, and

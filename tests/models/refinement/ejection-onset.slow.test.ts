@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { named, present, reportOf } from "../design-reports.ts";
 import { ejectingProxyDesign } from "./proxy-designs.ts";
 

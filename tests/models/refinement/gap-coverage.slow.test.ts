@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
+import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.ts";
 import { correlatedDelayCases } from "../accuracy/correlated-delay-cases.ts";
 import { client, type DesignText, present, reportOf, serves } from "../design-reports.ts";
 import correlatedDelays from "../tables/correlated-delays.json" with { type: "json" };

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { type AccuracyRow, formatErrorPercent } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
-import { hardCaseAccuracy } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
+import { type AccuracyRow, formatErrorPercent } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
+import { hardCaseAccuracy } from "#src/analysis/metrics/accuracy/model-accuracy-table.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";
 import { roundErrors } from "../accuracy/measure-accuracy.ts";
@@ -72,7 +72,7 @@ if (isFullSize) {
     if (process.env["PLIMSOLL_FIDELITY"] !== "write") expect(hardCaseAccuracy.rows).toEqual(rows);
     else
       writeFileSync(
-        new URL("../../../src/core/metrics/accuracy/hard-cases.json", import.meta.url),
+        new URL("../../../src/analysis/metrics/accuracy/hard-cases.json", import.meta.url),
         JSON.stringify(rows, null, 2),
       );
   });

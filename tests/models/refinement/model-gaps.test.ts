@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
-import { planRefinement } from "#src/core/compile/refinement/plan-refinement.ts";
-import { type EdgeSample, refineEdge } from "#src/core/compile/refinement/refine-nodes.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.ts";
+import { planRefinement } from "#src/analysis/compile/refinement/plan-refinement.ts";
+import { type EdgeSample, refineEdge } from "#src/analysis/compile/refinement/refine-nodes.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "../design-reports.ts";
 import { boundedQueueDesign, oneServerDesign } from "./designs.ts";
 import { hardCases } from "./hard-cases.ts";

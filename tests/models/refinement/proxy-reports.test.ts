@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
-import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
+import { formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { designOf, named, reportOf } from "../design-reports.ts";
 import { ejectingProxyDesign, poolerDesign } from "./proxy-designs.ts";
 

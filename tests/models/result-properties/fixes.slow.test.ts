@@ -1,13 +1,13 @@
 // Property 6 of "The result" in docs/architecture.md: applying a fix gives the result and the price that it promised.
 
 import { expect, test } from "vitest";
+import { formatActionCost } from "#src/analysis/advice/lead-fix.ts";
+import { mostThrottledOf } from "#src/analysis/metrics/text/format-verdict.ts";
+import { leadSentence, overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { answerWithEdits } from "#src/api/answer-with-edits.ts";
 import { editDesign } from "#src/api/edit-design.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatActionCost } from "#src/core/advice/lead-fix.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { mostThrottledOf } from "#src/core/metrics/text/format-verdict.ts";
-import { leadSentence, overloadedComponents } from "#src/core/metrics/text/lead-sentence.ts";
 import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";

@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
-import { reportAt } from "#src/core/compile/analyze.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { reportAt } from "#src/analysis/compile/analyze.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { isOverload as isOverloadRisk } from "#src/analysis/risks/open-risks.ts";
+import { relievedAnalysis } from "#src/analysis/what-if/relieved.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { isOverload as isOverloadRisk } from "#src/core/risks/open-risks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { relievedAnalysis } from "#src/core/what-if/relieved.ts";
 import { differs, exceeds, type Subject, variantOf } from "./subject.ts";
 
 export function* totalsAddUp({ points }: Subject): Generator<string> {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { outcomesOf } from "#src/analysis/transient/network-results.ts";
+import { listOutages } from "#src/analysis/what-if/outage.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { outcomesOf } from "#src/core/transient/network-results.ts";
 import { hourMs } from "#src/core/util/time-units.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
 import { realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize } from "../../support/sample-size.ts";
 import { present } from "../design-reports.ts";

@@ -1,6 +1,6 @@
 // Property 8 of "The result" in docs/architecture.md, for outages: a risk quotes its row of the outage table.
 import { expect, test } from "vitest";
-import { outageOf } from "#src/core/risks/risk-failure.ts";
+import { outageOf } from "#src/analysis/risks/risk-failure.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "../../support/sample-size.ts";
 import { sketchFrom } from "../../support/sketches.ts";

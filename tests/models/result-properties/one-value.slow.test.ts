@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { describeOutcome, formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { analysisJson } from "#src/api/analysis-json.ts";
 import { formatSummary } from "#src/cli/analysis-summary.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { describeOutcome, formatOutcome, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { findById, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatRate, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";

@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
+import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { outageOf } from "#src/analysis/risks/risk-failure.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import { isWorse } from "#src/analysis/what-if/outcome-change.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { formatShare } from "#src/core/metrics/text/outcome-text.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { outageOf } from "#src/core/risks/risk-failure.ts";
 import { findById, idsOf, unique } from "#src/core/util/collections.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { isWorse } from "#src/core/what-if/outcome-change.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { differs, type Subject } from "./subject.ts";
 
 /** Shares are shown with two digits. */

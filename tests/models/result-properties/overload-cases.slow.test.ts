@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
+import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { otherRisks } from "#src/analysis/risks/other-risks.ts";
 import { withArrivalRates } from "#src/api/with-arrival-rates.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
-import { otherRisks } from "#src/core/risks/other-risks.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { reviewedDesigns } from "../../support/realistic/realistic-designs.ts";

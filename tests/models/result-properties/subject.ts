@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
+import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
+import { evaluateVariant, type Variant } from "#src/analysis/what-if/variant.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { once } from "#src/core/util/once.ts";
-import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 
 export function variantOf(design: Design, load: number): Variant {
   const variant = evaluateVariant({ design, catalog }, {}, load);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { commonNodeRules } from "#src/core/risks/rules/common-node-rules.ts";
-import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
+import { commonNodeRules } from "#src/analysis/risks/rules/common-node-rules.ts";
+import { structuralRules } from "#src/analysis/risks/rules/structural-rules.ts";
 
 /** Failure modes that a design review must cover, by component family. `structure` applies to the whole design. */
 const expected: Readonly<Record<string, readonly string[]>> = {

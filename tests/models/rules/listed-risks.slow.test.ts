@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { isSinglePoint, listedRisks, membersOf } from "#src/analysis/risks/listed-risks.ts";
 import { insertPooler } from "#src/core/component-api/insert-pooler.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { formatFindingLines } from "#src/cli/finding-lines.ts";
-import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { isSinglePoint, listedRisks, riskSections } from "#src/core/risks/listed-risks.ts";
-import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
+import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
+import { isSinglePoint, listedRisks, riskSections } from "#src/analysis/risks/listed-risks.ts";
+import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import {
   describeConsequence,
   formatOutageVerdict,
   formatSlowestP99,
   formatWhatIfHeadline,
-} from "#src/core/what-if/format-what-if.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/format-what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
+import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { findingAppendix } from "#src/io/report/sections/findings.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";

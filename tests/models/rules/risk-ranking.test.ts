@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { findExceededLimit } from "#src/analysis/risks/exceeded-limit.ts";
+import { isSinglePoint, topFindings } from "#src/analysis/risks/listed-risks.ts";
+import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
-import { isSinglePoint, topFindings } from "#src/core/risks/listed-risks.ts";
-import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { assessFix } from "#src/core/advice/assess-fix.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { assessFix } from "#src/analysis/advice/assess-fix.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { topFindings } from "#src/analysis/risks/listed-risks.ts";
+import { significantRisks } from "#src/analysis/risks/open-risks.ts";
+import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { topFindings } from "#src/core/risks/listed-risks.ts";
-import { significantRisks } from "#src/core/risks/open-risks.ts";
-import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, reportOf as fileReportOf, serves } from "../design-reports.ts";
 

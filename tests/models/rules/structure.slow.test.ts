@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { commonNodeRules } from "#src/core/risks/rules/common-node-rules.ts";
-import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
+import { commonNodeRules } from "#src/analysis/risks/rules/common-node-rules.ts";
+import { structuralRules } from "#src/analysis/risks/rules/structural-rules.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { type DesignText, reportOf, serves } from "../design-reports.ts";
 import { entityRuleCases } from "./entity-rule-cases.ts";

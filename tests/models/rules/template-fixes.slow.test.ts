@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { offeredFixes } from "#src/core/advice/offered-fixes.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { offeredFixes } from "#src/analysis/advice/offered-fixes.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { assessFix } from "#src/core/advice/assess-fix.ts";
+import { assessFix } from "#src/analysis/advice/assess-fix.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";

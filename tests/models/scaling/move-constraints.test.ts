@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { loadsAt, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { connectionUsage } from "#src/analysis/remedies/connection-limits.ts";
+import { explainLimit } from "#src/analysis/remedies/explain-limit.ts";
+import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
+import { machineSettingsFor } from "#src/analysis/remedies/machine-size.ts";
+import { RemedyContext, recordsPerSecond } from "#src/analysis/remedies/remedy-context.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { connectionUsage } from "#src/core/remedies/connection-limits.ts";
-import { explainLimit } from "#src/core/remedies/explain-limit.ts";
-import { updateNode } from "#src/core/remedies/graph-edits.ts";
-import { machineSettingsFor } from "#src/core/remedies/machine-size.ts";
-import { RemedyContext, recordsPerSecond } from "#src/core/remedies/remedy-context.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
 import { applyMove, contextOf, type Move, offerOf } from "./offers.ts";

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
-import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { growthAnswer } from "#src/analysis/advice/questions/growth-answer.ts";
+import { loadsAt, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
+import { computeScalingPlan, planScaling } from "#src/analysis/planning/scaling/plan-scaling.ts";
+import type { ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { sizeStep } from "#src/analysis/planning/scaling/size-step.ts";
+import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
+import { withDisks } from "#src/analysis/remedies/stored-data.ts";
+import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
-import { describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
-import { computeScalingPlan, planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
-import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
-import { sizeStep } from "#src/core/planning/scaling/size-step.ts";
-import { updateNode } from "#src/core/remedies/graph-edits.ts";
-import { withDisks } from "#src/core/remedies/stored-data.ts";
 import { indexById } from "#src/core/util/collections.ts";
-import { variantOrProblems } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
 

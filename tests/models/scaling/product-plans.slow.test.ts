@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { leadFixes } from "#src/core/advice/lead-fixes.ts";
-import { growthAnswer } from "#src/core/advice/questions/growth-answer.ts";
-import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
+import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
+import { growthAnswer } from "#src/analysis/advice/questions/growth-answer.ts";
+import { loadsAt, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { unwrap } from "./forum.ts";

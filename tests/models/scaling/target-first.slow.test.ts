@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
+import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
-import { updateNode } from "#src/core/remedies/graph-edits.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { unwrap } from "./forum.ts";
 

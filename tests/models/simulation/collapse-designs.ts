@@ -1,7 +1,11 @@
 import { catalog } from "#library/catalog.ts";
+import {
+  type DesignRunReport,
+  planDesignRun,
+  reportDesignRun,
+} from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { type DesignRunReport, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { client, type DesignText } from "../design-reports.ts";
 
 /** A service with a mean service time of 100 ms behind a round-robin load balancer that retries. */

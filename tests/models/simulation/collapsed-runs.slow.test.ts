@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { summarizeCompletion } from "#src/analysis/metrics/simulation/completion-rate.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
-import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { designOf } from "../design-reports.ts";
 import { type RetriedService, retriedService, simulateRuns } from "./collapse-designs.ts";
 

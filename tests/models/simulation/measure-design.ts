@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { type Estimate, meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import type { NodeRecord, ReplicationRecord, SketchData } from "#src/core/engine/simulation/replication-record.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";

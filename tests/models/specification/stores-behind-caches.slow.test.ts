@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
+import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import {
   client,
   type DesignText,

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { countFailedRequests } from "#src/analysis/what-if/drill/describe-recovery.ts";
+import { describeUserImpact, formatOutageErrors } from "#src/analysis/what-if/format-what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { countFailedRequests } from "#src/core/what-if/drill/describe-recovery.ts";
-import { describeUserImpact, formatOutageErrors } from "#src/core/what-if/format-what-if.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 import { solve } from "../../support/solved-state.ts";
 import { type DesignText, designOf, present, reportOf } from "../design-reports.ts";

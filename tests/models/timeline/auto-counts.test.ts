@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { simulateDesign } from "#src/api/simulate-design.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { type DesignText, designOf, present } from "../design-reports.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 import { type DesignText, designOf, reportOf } from "../design-reports.ts";
 import { oneService, pipeline, serves, spike, timed, twoServices } from "./timeline-designs.ts";

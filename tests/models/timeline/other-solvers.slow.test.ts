@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { assessOutage } from "#src/analysis/what-if/assess-outage.ts";
+import { computeBaseline } from "#src/analysis/what-if/baseline.ts";
+import { listOutages } from "#src/analysis/what-if/outage.ts";
 import { simulateDesign } from "#src/api/simulate-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { assessOutage } from "#src/core/what-if/assess-outage.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
 import { realisticDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "../../support/sample-size.ts";
 import { solve } from "../../support/solved-state.ts";

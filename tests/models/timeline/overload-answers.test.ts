@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { describeDifferences, expectedRun } from "#src/analysis/metrics/simulation/expected-run.ts";
+import { schedulePlayback } from "#src/analysis/metrics/simulation/playback-schedule.ts";
+import { describeOutageImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { describeDifferences, expectedRun } from "#src/core/metrics/simulation/expected-run.ts";
-import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
-import { describeOutageImpact } from "#src/core/what-if/describe-journey-impact.ts";
-import { whatIf } from "#src/core/what-if/what-if.ts";
 import { solve } from "../../support/solved-state.ts";
 import { type DesignText, designOf, present } from "../design-reports.ts";
 import { oneService, pipeline, serves, spike, timed } from "./timeline-designs.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { timedImpact } from "#src/analysis/transient/timed-impact.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { timedImpact } from "#src/core/transient/timed-impact.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import type { DesignText } from "../design-reports.ts";
 

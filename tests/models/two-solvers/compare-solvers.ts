@@ -1,12 +1,12 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
+import type { ComparisonRow, SimulatedMetricName } from "#src/analysis/metrics/simulation/simulation-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { studentTFactor } from "#src/core/engine/simulation/student-t.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import type { ComparisonRow, SimulatedMetricName } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { RandomDesign } from "../random-designs.ts";
 
 export type SkipReason = "refused" | "nothing-happens" | "no-steady-state" | "too-slow" | "grows";

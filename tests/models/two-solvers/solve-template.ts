@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
-import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { compareSolvers, type SolverMetric } from "./compare-solvers.ts";
 
 const PILOT_EVENTS = 20_000;

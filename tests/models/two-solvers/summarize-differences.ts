@@ -1,5 +1,5 @@
-import type { SolverDifferenceRow, SolverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
-import type { SimulatedMetricName } from "#src/core/metrics/simulation/simulation-comparison.ts";
+import type { SolverDifferenceRow, SolverDifferences } from "#src/analysis/metrics/accuracy/solver-differences.ts";
+import type { SimulatedMetricName } from "#src/analysis/metrics/simulation/simulation-comparison.ts";
 import {
   ALLOWED_PERCENT,
   ALLOWED_TYPICAL_ERRORS,

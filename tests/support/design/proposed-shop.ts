@@ -1,7 +1,7 @@
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sketchFrom } from "../sketches.ts";

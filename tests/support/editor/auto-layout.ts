@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { applyLayout, computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";

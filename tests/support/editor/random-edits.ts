@@ -1,4 +1,5 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
 import { setRequirements } from "#src/core/design/commands/design-commands.ts";
 import { connectNodes, renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import { setParent } from "#src/core/design/commands/group-commands.ts";
@@ -10,7 +11,6 @@ import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-co
 import type { Command, Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import type { Random } from "#src/core/util/random.ts";
 import type { TextView } from "#src/io/live-text/text-view.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { createView, type ViewSubject } from "#src/core/appearance/views/create-view.ts";
+import { createView, type ViewSubject } from "#src/analysis/appearance/views/create-view.ts";
 import { setRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { confirmPathEvent, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 import {

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { prepareCurveballs } from "#src/features/interview/model/curveballs/prepare-curveballs.ts";
 import type { PreparedCurveball } from "#src/features/interview/model/curveballs/throw-curveball.ts";

@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { OpenedDesign } from "#src/io/files/opened-design.ts";
 import { parseMermaid } from "#src/io/formats/mermaid/parse-mermaid.ts";
 import { openFiles } from "#src/io/open-file.ts";

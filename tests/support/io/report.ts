@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { withStressedStates } from "#src/analysis/what-if/stressed-states.ts";
+import { type WhatIfOptions, whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
-import { type WhatIfOptions, whatIf } from "#src/core/what-if/what-if.ts";
 import { buildReport, type ReportOptions } from "#src/io/report/build-report.ts";
 import type { Blocks } from "#src/io/report/document.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";

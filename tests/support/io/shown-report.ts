@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { analysisOf } from "#src/api/results.ts";
 import type { Circumstances, Design } from "#src/api/types.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 
 /** Returns the metrics and verdict of the library's `analyze`, without its ranges, questions, and verified fixes. */

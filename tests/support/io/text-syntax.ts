@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type Guessable, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { boxStyleFields, lineStyleFields } from "#src/core/design/style/style-schema.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { type PlanContext, planText } from "#src/io/text-syntax/plan-text.ts";
 

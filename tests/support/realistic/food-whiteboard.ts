@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 

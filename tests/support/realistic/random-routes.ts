@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { compileDesign } from "#src/analysis/compile/compile-design.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { RouteCall, RouteEntry } from "#src/core/design/route.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";

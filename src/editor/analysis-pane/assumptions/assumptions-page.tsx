@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { isMinor } from "#src/core/assumptions/guess.ts";
+import { isMinor } from "#src/analysis/assumptions/guess.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";

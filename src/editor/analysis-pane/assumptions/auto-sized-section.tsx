@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { type AutoSizedComponent, pinInstanceCounts } from "#src/core/assumptions/auto-sized-components.ts";
-import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { type AutoSizedComponent, pinInstanceCounts } from "#src/analysis/assumptions/auto-sized-components.ts";
+import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";

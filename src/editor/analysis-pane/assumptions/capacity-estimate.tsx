@@ -1,12 +1,12 @@
 import { ChevronRight, Plus } from "lucide-react";
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
+import { summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
+import type { EstimateGroup, EstimateRow } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { addJourneysFromRequirements } from "#src/core/design/commands/journey-commands.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
-import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
-import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";

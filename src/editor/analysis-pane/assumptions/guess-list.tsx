@@ -1,7 +1,7 @@
 import { ChevronDown } from "lucide-react";
 import { type ReactElement, useMemo, useRef, useState } from "react";
-import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import { type Guess, guessId, guessTableOf } from "#src/core/assumptions/guess.ts";
+import { acceptGuesses, replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
+import { type Guess, guessId, guessTableOf } from "#src/analysis/assumptions/guess.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";

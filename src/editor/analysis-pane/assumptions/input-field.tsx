@@ -1,10 +1,10 @@
 import { type ReactElement, useRef } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { restoreValue, setExactValue, userValueOf } from "#src/core/assumptions/user-value.ts";
-import { calibratedSettings, canCalibrate } from "#src/core/calibration/targets.ts";
+import { restoreValue, setExactValue, userValueOf } from "#src/analysis/assumptions/user-value.ts";
+import { calibratedSettings, canCalibrate } from "#src/analysis/calibration/targets.ts";
+import { inputFieldOf } from "#src/analysis/uncertainty/input-field.ts";
 import { setEdgeSetting, setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode, Ranges } from "#src/core/design/document.ts";
-import { inputFieldOf } from "#src/core/uncertainty/input-field.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { likelyRangeDefinition, withLikelyRanges } from "#src/analysis/metrics/text/likely-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { useDesign, useHeadline, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../explanation-panel.module.css";

@@ -1,5 +1,5 @@
 import type { JSX } from "react";
-import { assumedMachineReason } from "#src/core/metrics/assumed-machines.ts";
+import { assumedMachineReason } from "#src/analysis/metrics/assumed-machines.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,9 +1,9 @@
 import { useState } from "react";
+import { growthMetrics } from "#src/analysis/metrics/definitions/growth-metrics.ts";
+import { missingSettingTitles } from "#src/analysis/metrics/text/data-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { type StorageGrowth as GrowthModel, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
-import { growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
-import { missingSettingTitles } from "#src/core/metrics/text/data-text.ts";
 import type { GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";

@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo } from "react";
-import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import { type TrafficWarning, trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";

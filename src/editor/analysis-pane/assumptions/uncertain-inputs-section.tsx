@@ -1,10 +1,10 @@
 import type { ReactElement } from "react";
 import { catalog } from "#library/catalog.ts";
-import { userValueOf } from "#src/core/assumptions/user-value.ts";
+import { userValueOf } from "#src/analysis/assumptions/user-value.ts";
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
+import { formatInputRange, likelyMetricNames } from "#src/analysis/metrics/text/likely-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
-import { formatInputRange, likelyMetricNames } from "#src/core/metrics/text/likely-text.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";

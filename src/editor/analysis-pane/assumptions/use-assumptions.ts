@@ -1,10 +1,10 @@
 import { useMemo } from "react";
-import { type AutoSizedComponent, listAutoSized } from "#src/core/assumptions/auto-sized-components.ts";
-import type { Guess } from "#src/core/assumptions/guess.ts";
-import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { type AutoSizedComponent, listAutoSized } from "#src/analysis/assumptions/auto-sized-components.ts";
+import type { Guess } from "#src/analysis/assumptions/guess.ts";
+import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { type AssumedMachine, listAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type AssumedMachine, listAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { type RankedInputs, useRankedInputs } from "./use-likely-ranges.ts";
 

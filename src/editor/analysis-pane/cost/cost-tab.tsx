@@ -3,10 +3,10 @@ import {
   formatCostExclusions,
   formatPriceLists,
   overBudget,
-} from "#src/core/metrics/cost-text.ts";
-import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
-import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
+} from "#src/analysis/metrics/cost-text.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { doubledCostTile } from "#src/analysis/metrics/metric-tile.ts";
+import { withLikelyRanges } from "#src/analysis/metrics/text/likely-text.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { formatExactMoney } from "#src/core/util/precision.ts";
 import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";

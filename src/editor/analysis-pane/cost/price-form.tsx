@@ -1,11 +1,11 @@
-import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
+import { priceOf } from "#src/analysis/compile/results/cost/cost-items.ts";
+import { describeCostBasis, vendorPricesTitle } from "#src/analysis/metrics/cost-text.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { resourceInSentence, resources } from "#src/core/component-api/prices/resources.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { setPrices } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxDiscount, type PricedResource, priceListNames } from "#src/core/design/prices.ts";
-import { describeCostBasis, vendorPricesTitle } from "#src/core/metrics/cost-text.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber } from "#src/core/util/format.ts";

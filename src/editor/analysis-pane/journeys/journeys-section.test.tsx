@@ -3,7 +3,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
-import { tracePath } from "#src/core/editing/journeys/trace-path.ts";
+import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { click, enter, expectText, find, pressUndo } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,9 +1,9 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { type ClientTraffic, type TrafficLine, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { namesIn, unusedName } from "#src/core/design/names.ts";
-import { type ClientTraffic, type TrafficLine, trafficTableOf } from "#src/core/paths/traffic-table.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";

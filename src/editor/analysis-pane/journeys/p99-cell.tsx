@@ -1,13 +1,13 @@
 import { TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { formatLiveFailures, isJourneyDown } from "#src/analysis/metrics/simulation/live-traffic.ts";
+import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { isFailing } from "#src/analysis/metrics/worst-journey.ts";
+import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
-import { formatLiveFailures, isJourneyDown } from "#src/core/metrics/simulation/live-traffic.ts";
-import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/core/metrics/text/outcome-text.ts";
-import { isFailing } from "#src/core/metrics/worst-journey.ts";
-import type { TrafficLine } from "#src/core/paths/traffic-table.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";

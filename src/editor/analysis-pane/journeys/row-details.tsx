@@ -1,9 +1,9 @@
 import { type ReactElement, Suspense, useEffect, useRef } from "react";
+import { handledByOf } from "#src/analysis/paths/handled-by.ts";
+import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { handledByOf } from "#src/core/paths/handled-by.ts";
-import type { TrafficLine } from "#src/core/paths/traffic-table.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneySloField, useJourneyUpdate } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { isSequenceOpenSlice, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";

@@ -1,6 +1,6 @@
 import { type ReactElement, useRef, useState } from "react";
+import type { Operation, TrafficCell } from "#src/analysis/paths/traffic-table.ts";
 import { serviceRowName } from "#src/core/design/names.ts";
-import type { Operation, TrafficCell } from "#src/core/paths/traffic-table.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyCellRate } from "#src/editor/shared/journeys/apply-cell-rate.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,14 +1,14 @@
 import { useState } from "react";
-import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
+import { stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
 import {
   formatStepDuration,
   type JourneyStep,
   journeySteps,
   type TimedSteps,
   tailSteps,
-} from "#src/core/metrics/steps/journey-steps.ts";
+} from "#src/analysis/metrics/steps/journey-steps.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import { memo, type ReactElement } from "react";
+import { type Operation, operations, type TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { type Operation, operations, type TrafficLine } from "#src/core/paths/traffic-table.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactElement, useId, useState } from "react";
-import { type DecidingGuess, formatGuessValue } from "#src/core/metrics/deciding-guess.ts";
+import { type DecidingGuess, formatGuessValue } from "#src/analysis/metrics/deciding-guess.ts";
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
@@ -40,7 +40,7 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
 
   async function save(value: number): Promise<void> {
     // The command needs the compiler, which the editor doesn't load at startup.
-    const loaded = await import("#src/core/editing/set-guess.ts").catch(() => null);
+    const loaded = await import("#src/analysis/editing/set-guess.ts").catch(() => null);
     if (loaded === null) return setError("Couldn't load this edit. Check your connection, and try again.");
     const problem = session.run(`Set ${name}`, loaded.setGuess, { ...guess, value });
     if (problem === null) reset();

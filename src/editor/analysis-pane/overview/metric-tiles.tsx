@@ -1,11 +1,11 @@
 import { useMemo, useState } from "react";
+import { markGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { isLimitPending } from "#src/analysis/metrics/headline-metrics.ts";
+import { emptyTiles, headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { liveTiles } from "#src/analysis/metrics/live-tiles.ts";
+import type { MetricTiles as Tiles } from "#src/analysis/metrics/metric-tile.ts";
+import { withLikelyRanges } from "#src/analysis/metrics/text/likely-text.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
-import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
-import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { liveTiles } from "#src/core/metrics/live-tiles.ts";
-import type { MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";
-import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { showSlowestSteps } from "#src/editor/shared/journeys/step-mode.ts";

@@ -1,5 +1,5 @@
 import { Suspense } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

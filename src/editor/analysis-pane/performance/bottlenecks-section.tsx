@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/core/metrics/bottleneck-rows.ts";
+import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { caption } from "#src/io/report/document.ts";

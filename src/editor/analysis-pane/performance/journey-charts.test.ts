@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { loadCurve } from "#src/core/compile/analyze.ts";
-import { curveOf } from "#src/core/metrics/correct-curve.ts";
+import { loadCurve } from "#src/analysis/compile/analyze.ts";
+import { curveOf } from "#src/analysis/metrics/correct-curve.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { describeAccuracy } from "./latency-percentiles.tsx";

@@ -1,7 +1,7 @@
+import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
+import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
-import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
-import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
+import { bandLabel, curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
+import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { bandLabel, curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { formatThroughput, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";

@@ -1,7 +1,7 @@
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { isRaisedByScaling, limitsOf, maxLoadOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { formatLimitCause, formatRateAtLoad } from "#src/analysis/metrics/text/format-verdict.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { isRaisedByScaling, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";

@@ -1,6 +1,6 @@
 import { useState } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
+import { replicatedShards } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";

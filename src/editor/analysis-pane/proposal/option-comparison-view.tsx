@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from "react";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { ComparisonTable } from "#src/editor/shared/comparison/comparison-table.tsx";
 import { OptionDetails } from "#src/editor/shared/comparison/option-details.tsx";
 

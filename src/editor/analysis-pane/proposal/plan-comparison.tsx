@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
+import type { ScalingPlan, ScalingStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { applyPlannedDesign } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { ScalingPlan, ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { identityOf } from "#src/editor/shared/comparison/comparison-query.ts";
 import { ComparisonTable } from "#src/editor/shared/comparison/comparison-table.tsx";

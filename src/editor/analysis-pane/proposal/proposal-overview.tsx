@@ -1,9 +1,9 @@
 import { type ReactElement, type ReactNode, useEffect } from "react";
-import { maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
+import { maxComparedOptions } from "#src/analysis/comparison/option-comparison.ts";
+import { describeEffectOnOthers } from "#src/analysis/proposals/describe-effect-on-others.ts";
+import { acceptProposal, dismissSkippedChanges, setProposalNote } from "#src/analysis/proposals/proposal-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { describeEffectOnOthers } from "#src/core/proposals/describe-effect-on-others.ts";
-import { acceptProposal, dismissSkippedChanges, setProposalNote } from "#src/core/proposals/proposal-commands.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { chosenProposalsSlice, comparedIds, proposalQuery } from "#src/editor/shared/comparison/comparison-query.ts";

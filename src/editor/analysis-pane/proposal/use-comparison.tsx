@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import type { ComparisonQuery } from "#src/editor/session/ports.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactElement, useEffect, useState } from "react";
-import type { Question } from "#src/core/assumptions/questions/question.ts";
+import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { AnswerForm, useAnswer } from "#src/editor/shared/questions/answer-form.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Question } from "#src/core/assumptions/questions/question.ts";
+import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { progressOf, type Round } from "./question-round.ts";
 

@@ -1,4 +1,4 @@
-import { maxQuestions, type Question } from "#src/core/assumptions/questions/question.ts";
+import { maxQuestions, type Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf, indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
 
 /** A pass through at most three questions. Each answer recomputes them, which can reorder, add, or remove some. */

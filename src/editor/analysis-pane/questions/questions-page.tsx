@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import type { Question } from "#src/core/assumptions/questions/question.ts";
+import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

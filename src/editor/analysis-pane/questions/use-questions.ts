@@ -1,4 +1,4 @@
-import type { Question } from "#src/core/assumptions/questions/question.ts";
+import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { currentResult } from "#src/editor/session/background-analyses.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

@@ -1,10 +1,10 @@
+import { formatAmount } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { downtimeCauses } from "#src/analysis/metrics/downtime-causes.ts";
+import { formatDowntime } from "#src/analysis/metrics/text/availability-text.ts";
+import { formatJourneyAvailability } from "#src/analysis/metrics/text/format-verdict.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
-import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts";
-import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
-import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
-import { selectedOrWorstRow } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";

@@ -1,5 +1,5 @@
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { describeUncheckedRisks } from "#src/core/risks/risk-notes.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { describeUncheckedRisks } from "#src/analysis/risks/risk-notes.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,9 +1,9 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { diffFindings } from "#src/core/comparison/finding-diff.ts";
+import { diffFindings } from "#src/analysis/comparison/finding-diff.ts";
+import { openHints } from "#src/analysis/risks/open-risks.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
 import { removeDecisions } from "#src/core/design/commands/decision-commands.ts";
-import { openHints } from "#src/core/risks/open-risks.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";

@@ -1,9 +1,9 @@
 import type { ReactElement } from "react";
+import { otherRisks } from "#src/analysis/risks/other-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
-import { otherRisks } from "#src/core/risks/other-risks.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { RiskRow } from "#src/editor/shared/risks/risk-row.tsx";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";

@@ -1,6 +1,6 @@
 import { Eye, X } from "lucide-react";
 import { useEffect } from "react";
-import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
+import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { previewLoad, type ScalingPreview, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import { describePlan } from "#src/analysis/planning/instances/describe-plan.ts";
+import { changesToApply } from "#src/analysis/planning/instances/instance-plan.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
-import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
-import { changesToApply } from "#src/core/planning/instances/instance-plan.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";

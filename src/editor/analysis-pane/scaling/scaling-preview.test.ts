@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { ScalingPlan, ScalingStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { ScalingPlan, ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { createActionRegistry } from "#src/editor/session/actions.ts";
 import { undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";

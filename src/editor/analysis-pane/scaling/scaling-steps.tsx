@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
+import { describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
+import type { ScalingStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
-import { describeStop } from "#src/core/planning/scaling/describe-step.ts";
-import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";

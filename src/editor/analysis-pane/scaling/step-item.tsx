@@ -1,8 +1,8 @@
 import { ChevronDown } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
+import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
+import type { ScalingStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
-import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";

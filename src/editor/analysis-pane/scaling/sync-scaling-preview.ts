@@ -1,8 +1,8 @@
-import type { ChangeMarker } from "#src/core/comparison/compare-designs.ts";
+import type { ChangeMarker } from "#src/analysis/comparison/compare-designs.ts";
+import { formatStepTitle } from "#src/analysis/planning/scaling/describe-step.ts";
+import type { ScalingStep, SizedStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatStepTitle } from "#src/core/planning/scaling/describe-step.ts";
-import type { ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
 import type { Session } from "#src/editor/session/session.ts";

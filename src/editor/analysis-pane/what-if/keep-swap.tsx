@@ -1,8 +1,8 @@
 import type { ReactElement, ReactNode } from "react";
-import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
-import { withoutProposals } from "#src/core/proposals/apply-proposal.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { keepEdit } from "#src/editor/shared/comparison/keep-as-proposal.tsx";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

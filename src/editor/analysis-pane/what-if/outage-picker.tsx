@@ -1,14 +1,14 @@
 import { MessageCircleQuestionMark } from "lucide-react";
 import { useState } from "react";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import { formatOutageName, hasZones } from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { formatOutageName, hasZones } from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { outageOf } from "#src/editor/shared/question-actions.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";

@@ -1,14 +1,14 @@
 import { Trash2, X } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
+import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
+import { questionOf, questionTitle, scenarioOf } from "#src/analysis/what-if/saved-questions.ts";
 import { addScenario, removeScenario, updateScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Scenario } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { questionOf, questionTitle, scenarioOf } from "#src/core/what-if/saved-questions.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { effectsOf, findBlocker } from "#src/editor/shared/simulate-question.ts";

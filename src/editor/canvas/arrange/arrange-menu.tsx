@@ -1,6 +1,6 @@
 import { useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import { groupPurpose } from "#src/core/appearance/is-group.ts";
+import { groupPurpose } from "#src/analysis/appearance/is-group.ts";
 import { groupItems } from "#src/core/design/commands/group-commands.ts";
 import { pasteStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Position } from "#src/core/design/document.ts";

@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
-import { changeMarks } from "#src/core/comparison/marks/change-marks.ts";
-import { inViewOf, type MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
-import { layoutRemovedItems, type RemovedItems } from "#src/core/comparison/marks/removed-items.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
+import { changeMarks } from "#src/analysis/comparison/marks/change-marks.ts";
+import { inViewOf, type MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import { layoutRemovedItems, type RemovedItems } from "#src/analysis/comparison/marks/removed-items.ts";
 import { noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { findById, unique } from "#src/core/util/collections.ts";

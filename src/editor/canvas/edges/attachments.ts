@@ -1,4 +1,4 @@
-import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
+import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   areaOf,

@@ -1,6 +1,6 @@
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
 import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";

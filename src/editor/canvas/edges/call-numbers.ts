@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
-import { groupByOrder } from "#src/core/compile/resolve/call-group.ts";
+import { resolveWithoutRoutes } from "#src/analysis/compile/journey-calls.ts";
+import { groupByOrder } from "#src/analysis/compile/resolve/call-group.ts";
+import { sharedCallNumbers } from "#src/analysis/editing/journeys/call-order.ts";
+import { isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
+import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
-import { sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
-import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { routingDesignOf } from "#src/core/paths/routing-design.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";
 export const sequentialCallLabel = "Run call sequentially";

@@ -1,12 +1,12 @@
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { hasStepNumbers } from "#src/core/appearance/drawn-steps.ts";
+import { hasStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
+import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { boxAround, overlapsCentered } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { lengthOf, moveAlong, tangentAt } from "#src/core/design/geometry/polyline.ts";
-import { setEdgeParallel } from "#src/core/editing/journeys/call-order.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";

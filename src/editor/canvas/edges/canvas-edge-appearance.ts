@@ -1,8 +1,8 @@
-import { isMarkedDown } from "#src/core/appearance/blast-radius-appearance.ts";
-import { type EdgeState, liveStateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import { isMarkedDown } from "#src/analysis/appearance/blast-radius-appearance.ts";
+import { type EdgeState, liveStateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
+import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import type { LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import type { LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import type { BlastRadius, Presentation } from "#src/editor/ui-store/canvas-slices.ts";
 
 /** Returns a connection's state at the playhead, or null without a simulation. */

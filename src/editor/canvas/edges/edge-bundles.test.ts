@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
 import { type BundleStyle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 
 const route = (...coordinates: (readonly [number, number])[]) => ({

@@ -1,5 +1,5 @@
-import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { type LineAppearance, tipsOf } from "#src/core/appearance/line-appearance.ts";
+import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
+import { type LineAppearance, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
 import { headLength } from "#src/core/design/geometry/arrow-heads.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";

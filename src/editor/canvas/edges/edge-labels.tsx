@@ -1,9 +1,9 @@
 import type { CSSProperties, ReactElement, ReactNode } from "react";
-import { labelAnchor } from "#src/core/appearance/edge-label.ts";
-import { totalRate } from "#src/core/appearance/group-appearance.ts";
-import { labelInk } from "#src/core/appearance/line-appearance.ts";
-import { stepMarks } from "#src/core/appearance/marks/step-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { labelAnchor } from "#src/analysis/appearance/edge-label.ts";
+import { totalRate } from "#src/analysis/appearance/group-appearance.ts";
+import { labelInk } from "#src/analysis/appearance/line-appearance.ts";
+import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelScaleOf, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";

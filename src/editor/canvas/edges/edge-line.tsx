@@ -1,8 +1,8 @@
 import { type CSSProperties, memo, useLayoutEffect, useRef } from "react";
-import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
-import { type Ink, type LineAppearance, tipsOf } from "#src/core/appearance/line-appearance.ts";
-import { beadAttributes, linePath } from "#src/core/appearance/marks/line-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
+import { type Ink, type LineAppearance, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
+import { beadAttributes, linePath } from "#src/analysis/appearance/marks/line-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,

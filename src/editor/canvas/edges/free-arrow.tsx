@@ -1,8 +1,8 @@
 import type { NodeProps } from "@xyflow/react";
 import { type CSSProperties, memo, type ReactNode, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { arrowAppearance, arrowMarks } from "#src/core/appearance/marks/arrow-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { arrowAppearance, arrowMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { attachedItemId } from "#src/core/design/annotations.ts";
 import type { LineChanges } from "#src/core/design/commands/adjust-line.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { bareIconBox } from "#src/core/appearance/bare-icon-box.ts";
-import { cardScales } from "#src/core/appearance/card-layout.ts";
-import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
-import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
+import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
+import { cardScales } from "#src/analysis/appearance/card-layout.ts";
+import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
+import { machineCount, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { definedFields, getOrCreate, sameEntries } from "#src/core/util/collections.ts";

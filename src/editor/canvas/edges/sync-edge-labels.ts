@@ -1,7 +1,7 @@
-import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
-import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/core/appearance/edge-label.ts";
-import { layoutShapeText } from "#src/core/appearance/marks/box-marks.ts";
-import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
+import { disturbedHitRatio } from "#src/analysis/appearance/edge-appearance.ts";
+import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/analysis/appearance/edge-label.ts";
+import { layoutShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
+import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type BoxesById, translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes, outsideCountBox } from "#src/core/design/geometry/card-decorations.ts";

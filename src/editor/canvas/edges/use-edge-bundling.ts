@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { edgeStepNumbers } from "#src/core/appearance/drawn-steps.ts";
+import { edgeStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";

@@ -1,4 +1,4 @@
-import { type EdgeState, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
+import { type EdgeState, stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";

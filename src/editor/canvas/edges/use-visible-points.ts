@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { visiblePoints } from "#src/core/appearance/line-appearance.ts";
+import { visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import type { Polyline } from "#src/core/design/geometry/polyline.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

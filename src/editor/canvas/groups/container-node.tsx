@@ -1,10 +1,10 @@
 import type { NodeProps } from "@xyflow/react";
 import { type CSSProperties, memo } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { hasMetricText } from "#src/core/appearance/card-layout.ts";
-import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
-import { containerAppearance, hasInnerContainer } from "#src/core/appearance/marks/box-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
+import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
+import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { fitTitleSize, layoutTitle, titleSizes, titleTextOf } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";

@@ -1,20 +1,20 @@
 import { type JSX, memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { formatCardMetric, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
-import { hasMetricText } from "#src/core/appearance/card-layout.ts";
-import { shownNumbers } from "#src/core/appearance/card-numbers.ts";
+import { formatCardMetric, tagAppearance, tagOf } from "#src/analysis/appearance/card-appearance.ts";
+import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
+import { shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
 import {
   enteringRate,
   type GroupAppearance,
   groupAppearance,
   groupStep,
-} from "#src/core/appearance/group-appearance.ts";
-import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+} from "#src/analysis/appearance/group-appearance.ts";
+import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
+import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
-import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { getOrCreate, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";

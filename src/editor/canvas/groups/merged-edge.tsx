@@ -1,7 +1,7 @@
 import { type JSX, memo, useEffect, useState } from "react";
-import { stepOfEdges } from "#src/core/appearance/edge-label.ts";
-import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
-import { lineAppearance } from "#src/core/appearance/line-appearance.ts";
+import { stepOfEdges } from "#src/analysis/appearance/edge-label.ts";
+import { mergedEdgeLabel, worstEdgeState } from "#src/analysis/appearance/group-appearance.ts";
+import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
 import { setParent } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";

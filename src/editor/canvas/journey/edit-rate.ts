@@ -1,5 +1,14 @@
-import { explainUnmetRate } from "#src/core/assumptions/rate-warnings.ts";
-import { isPicked } from "#src/core/compile/resolve/call-scales.ts";
+import { explainUnmetRate } from "#src/analysis/assumptions/rate-warnings.ts";
+import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
+import {
+  parseConnectionRate,
+  scaleJourneyCalls,
+  setConnectionRate,
+} from "#src/analysis/editing/journeys/set-connection-rate.ts";
+import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
+import { isOriginOfCache } from "#src/analysis/paths/connection-rates.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -7,15 +16,6 @@ import { journeyIdOf } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import {
-  parseConnectionRate,
-  scaleJourneyCalls,
-  setConnectionRate,
-} from "#src/core/editing/journeys/set-connection-rate.ts";
-import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
-import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
-import { isOriginOfCache } from "#src/core/paths/connection-rates.ts";
-import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

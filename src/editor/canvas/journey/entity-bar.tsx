@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { type JSX, useEffect, useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { holdingsOf } from "#src/core/appearance/data-line.ts";
+import { holdingsOf } from "#src/analysis/appearance/data-line.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { listedHolders } from "#src/core/design/entities/holders.ts";

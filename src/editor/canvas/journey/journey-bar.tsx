@@ -1,12 +1,12 @@
 import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
-import { hasStepNumbers } from "#src/core/appearance/drawn-steps.ts";
+import { hasStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
+import { formatStepDuration, type JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { allSteps, sequenceSteps } from "#src/analysis/metrics/steps/sequence-steps.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
-import { formatStepDuration, type JourneySteps } from "#src/core/metrics/steps/journey-steps.ts";
-import { allSteps, sequenceSteps } from "#src/core/metrics/steps/sequence-steps.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";

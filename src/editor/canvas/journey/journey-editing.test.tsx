@@ -1,9 +1,9 @@
 // @vitest-environment dom
 import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, onTestFinished, test } from "vitest";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { required } from "#src/core/util/required.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";

@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
-import { hasStepNumbers, showsSteps } from "#src/core/appearance/drawn-steps.ts";
-import { numberedSteps } from "#src/core/appearance/numbered-steps.ts";
+import { hasStepNumbers, showsSteps } from "#src/analysis/appearance/drawn-steps.ts";
+import { numberedSteps } from "#src/analysis/appearance/numbered-steps.ts";
+import { clearSteps, copySteps } from "#src/analysis/editing/journeys/number-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { clearSteps, copySteps } from "#src/core/editing/journeys/number-steps.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

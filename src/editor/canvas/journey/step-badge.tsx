@@ -1,7 +1,7 @@
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { hasStepNumbers } from "#src/core/appearance/drawn-steps.ts";
-import { describeStep, type JourneyStep } from "#src/core/metrics/steps/journey-steps.ts";
+import { hasStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
+import { describeStep, type JourneyStep } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

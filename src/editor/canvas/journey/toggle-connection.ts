@@ -1,10 +1,10 @@
-import { connectionName, journeyName } from "#src/core/design/names.ts";
-import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
+import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
 import {
   applyConnectionEdit,
   type ConnectionToggle,
   planConnectionToggle,
-} from "#src/core/editing/journeys/toggle-connection.ts";
+} from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { connectionName, journeyName } from "#src/core/design/names.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { describeMovedJourneys } from "#src/editor/shared/journeys/moved-journeys.ts";

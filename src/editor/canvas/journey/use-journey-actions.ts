@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";

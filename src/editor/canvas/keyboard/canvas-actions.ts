@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

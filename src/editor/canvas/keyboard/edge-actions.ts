@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
+import { isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
 import {
   buildReversedEdge,
   invalidCallReason,
@@ -7,8 +9,6 @@ import {
 } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { connectionName } from "#src/core/design/names.ts";
-import { setEdgeParallel } from "#src/core/editing/journeys/call-order.ts";
-import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";

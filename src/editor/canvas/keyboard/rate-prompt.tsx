@@ -1,7 +1,7 @@
 import { NodeToolbar, Position } from "@xyflow/react";
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic, journeyHasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic, journeyHasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

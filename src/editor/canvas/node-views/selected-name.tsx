@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { layoutCard } from "#src/core/appearance/card-content.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";

@@ -1,9 +1,14 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactNode, Suspense, useEffect, useMemo } from "react";
-import { cardScales } from "#src/core/appearance/card-layout.ts";
-import { annotationTextMarks, bodyMarks, leaderMark, textInkOf } from "#src/core/appearance/marks/annotation-marks.ts";
-import { shapeMarks } from "#src/core/appearance/marks/box-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { cardScales } from "#src/analysis/appearance/card-layout.ts";
+import {
+  annotationTextMarks,
+  bodyMarks,
+  leaderMark,
+  textInkOf,
+} from "#src/analysis/appearance/marks/annotation-marks.ts";
+import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import {

@@ -1,6 +1,6 @@
 import { type CSSProperties, memo, type ReactElement, useContext } from "react";
-import { descriptionFont, layoutCard } from "#src/core/appearance/card-content.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { descriptionFont, layoutCard } from "#src/analysis/appearance/card-content.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import type { FittedText } from "#src/core/design/geometry/shrink-to-fit.ts";

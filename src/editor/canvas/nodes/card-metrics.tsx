@@ -1,11 +1,11 @@
 import type { ReactElement } from "react";
 import { catalog } from "#library/catalog.ts";
-import type { CardAppearance, CardMetric } from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf } from "#src/core/appearance/card-facts.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { fitRow, type NumberRow, numberRows } from "#src/core/appearance/card-numbers.ts";
-import type { Bar } from "#src/core/appearance/shard-bars.ts";
-import { stepNumbers } from "#src/core/appearance/step-numbers.ts";
+import type { CardAppearance, CardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { fitRow, type NumberRow, numberRows } from "#src/analysis/appearance/card-numbers.ts";
+import type { Bar } from "#src/analysis/appearance/shard-bars.ts";
+import { stepNumbers } from "#src/analysis/appearance/step-numbers.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useReport, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

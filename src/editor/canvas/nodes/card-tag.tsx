@@ -1,6 +1,6 @@
 import { memo, type ReactElement } from "react";
-import type { TagAppearance } from "#src/core/appearance/card-appearance.ts";
-import { tagIcons } from "#src/core/appearance/card-icons.ts";
+import type { TagAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { tagIcons } from "#src/analysis/appearance/card-icons.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import type { ScreenSize } from "../detail-levels.ts";
 import styles from "./card-tag.module.css";

@@ -1,10 +1,10 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { tagAppearance } from "#src/core/appearance/card-appearance.ts";
-import { hasMetricText } from "#src/core/appearance/card-layout.ts";
-import { shownNumbers } from "#src/core/appearance/card-numbers.ts";
-import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { tagAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
+import { shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
 import type { Risk } from "#src/core/results/risk.ts";

@@ -1,6 +1,6 @@
 import type { CSSProperties, JSX, MouseEvent } from "react";
 import { catalog } from "#library/catalog.ts";
-import { holdingsOf } from "#src/core/appearance/data-line.ts";
+import { holdingsOf } from "#src/analysis/appearance/data-line.ts";
 import { selectEntity, selectedEntitySlice } from "#src/editor/shared/data-model/selected-entity.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

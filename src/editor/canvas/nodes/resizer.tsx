@@ -1,8 +1,8 @@
 import { NodeResizer, type OnResizeEnd, useKeyPress } from "@xyflow/react";
 import { type ReactElement, useCallback } from "react";
+import { minSizeOf, resizeItem } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { Annotation, DesignNode } from "#src/core/design/document.ts";
 import { roundPoint } from "#src/core/design/geometry/box.ts";
-import { minSizeOf, resizeItem } from "#src/core/editing/drawing/resize-item.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvasTools } from "../canvas-context.ts";

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { riskIcons } from "#src/core/appearance/card-icons.ts";
+import { riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { shapeMarks, shapeTextBox } from "#src/core/appearance/marks/box-marks.ts";
-import { canvasPalette } from "#src/core/appearance/palette.ts";
+import { shapeMarks, shapeTextBox } from "#src/analysis/appearance/marks/box-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";

@@ -1,7 +1,7 @@
+import { defaultCardSize, resizeItem } from "#src/analysis/editing/drawing/resize-item.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
-import { defaultCardSize, resizeItem } from "#src/core/editing/drawing/resize-item.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";

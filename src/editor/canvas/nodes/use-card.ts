@@ -1,25 +1,25 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { blastRadiusAppearance } from "#src/core/appearance/blast-radius-appearance.ts";
+import { blastRadiusAppearance } from "#src/analysis/appearance/blast-radius-appearance.ts";
 import {
   type CardAppearance,
   cardAppearance,
   sketchAppearance,
   withCaption,
-} from "#src/core/appearance/card-appearance.ts";
-import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
-import { dataLineOf } from "#src/core/appearance/data-line.ts";
-import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
-import { isAutoSized } from "#src/core/compile/auto-size.ts";
-import { sizedFor } from "#src/core/compile/sizing-load.ts";
+} from "#src/analysis/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
+import { liveAppearance } from "#src/analysis/appearance/live-appearance.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { whatIfCaption } from "#src/analysis/appearance/what-if-caption.ts";
+import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";

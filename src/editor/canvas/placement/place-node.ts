@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { minSizeOf } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
@@ -10,7 +11,6 @@ import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { minSizeOf } from "#src/core/editing/drawing/resize-item.ts";
 import {
   addConnectedNode,
   createNode,

@@ -1,4 +1,4 @@
-import { cardScales } from "#src/core/appearance/card-layout.ts";
+import { cardScales } from "#src/analysis/appearance/card-layout.ts";
 import { rightOf, type Size } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";

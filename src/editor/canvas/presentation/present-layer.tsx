@@ -1,14 +1,14 @@
 import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from "react";
 import { catalog } from "#library/catalog.ts";
-import { checkSavedQuestion } from "#src/core/compile/check-saved-question.ts";
+import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
+import { questionOf, questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Scenario } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import { questionOf, questionTitle } from "#src/core/what-if/saved-questions.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";

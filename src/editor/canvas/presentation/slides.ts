@@ -1,6 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type Box, type BoxesById, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
@@ -8,8 +10,6 @@ import { recordName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { requestComparison } from "#src/editor/shared/comparison/request-comparison.ts";
 import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { onResolved } from "#src/editor/widgets/schedule.ts";

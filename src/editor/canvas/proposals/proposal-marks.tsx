@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { markChanges } from "#src/core/comparison/marks/marked-changes.ts";
-import { withoutProposals } from "#src/core/proposals/apply-proposal.ts";
+import { markChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { proposalChangesSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

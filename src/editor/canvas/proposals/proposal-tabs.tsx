@@ -1,7 +1,7 @@
 import { Ellipsis, Plus } from "lucide-react";
 import { type ReactNode, useEffect, useMemo } from "react";
+import { removeProposal, renameProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { currentDesignName, type Proposal } from "#src/core/design/proposals/proposal.ts";
-import { removeProposal, renameProposal } from "#src/core/proposals/proposal-commands.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";

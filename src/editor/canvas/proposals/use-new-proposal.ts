@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { withoutProposals } from "#src/core/proposals/apply-proposal.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { type Action, requireContent, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
-import { dataLineOf } from "#src/core/appearance/data-line.ts";
-import { mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
-import type { MarkedChanges } from "#src/core/comparison/marks/marked-changes.ts";
+import { sketchAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
+import { mergedEdgeLabel } from "#src/analysis/appearance/group-appearance.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
+import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { BoxesById } from "#src/core/design/geometry/box.ts";

@@ -1,9 +1,9 @@
 import { type ReactNode, Suspense, useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog, kindTitle } from "#library/catalog.ts";
+import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";

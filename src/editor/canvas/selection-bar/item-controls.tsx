@@ -1,10 +1,10 @@
 import { ChevronDown, Plus } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
+import { containerTypeOf, setContainerType } from "#src/analysis/editing/drawing/set-container-type.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
-import { containerTypeOf, setContainerType } from "#src/core/editing/drawing/set-container-type.ts";
 import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
 import { toolNameOf } from "#src/editor/shared/components/node-creation.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";

@@ -1,14 +1,14 @@
 import { type FormEvent, type ReactElement, useLayoutEffect, useRef, useState } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import type { SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { addCall, updateCall } from "#src/analysis/editing/journeys/call-commands.ts";
+import { edgesBehind, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { addCall, updateCall } from "#src/core/editing/journeys/call-commands.ts";
-import { edgesBehind, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,9 +1,9 @@
 import { assert, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
+import { removeCall } from "#src/analysis/editing/journeys/call-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { removeCall } from "#src/core/editing/journeys/call-commands.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { areParallel, callersOf, callsOf, forEachOf, movePast, type RouteEdit, setParallel } from "./row-commands.ts";
 

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import type { SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { moveCall, setCallParallel } from "#src/analysis/editing/journeys/call-commands.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { moveCall, setCallParallel } from "#src/core/editing/journeys/call-commands.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 
 /** An edit of a route. A row can stand for several identical copies, so one edit can run many commands. */

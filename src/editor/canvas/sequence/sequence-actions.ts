@@ -1,6 +1,6 @@
-import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { removeCall, resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { removeCall, resetRoute } from "#src/core/editing/journeys/call-commands.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { areParallel, callersOf, callsOf, forEachOf, setParallel, siblingsOf } from "./row-commands.ts";

@@ -1,9 +1,9 @@
 import { type CSSProperties, type ReactElement, useState } from "react";
-import type { SequenceChip } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceChip } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
 import { type Box, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { resetRoute } from "#src/core/editing/journeys/call-commands.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Menu } from "#src/editor/widgets/menu.tsx";

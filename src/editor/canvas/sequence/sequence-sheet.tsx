@@ -1,6 +1,6 @@
 import { GripVertical, Plus } from "lucide-react";
 import { type ReactElement, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
-import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceLayout, SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";

@@ -1,8 +1,8 @@
 import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
+import { journeyIdAfter } from "#src/analysis/editing/rates/row-to-journey.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
-import { journeyIdAfter } from "#src/core/editing/rates/row-to-journey.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { groupBy } from "#src/core/util/collections.ts";

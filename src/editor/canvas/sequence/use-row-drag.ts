@@ -1,5 +1,5 @@
 import { type PointerEvent, useState } from "react";
-import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";

@@ -1,9 +1,9 @@
 import { type SetStateAction, useState } from "react";
-import type { SequenceLayout, SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceLayout, SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { Route } from "#src/core/design/route.ts";
-import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { runOnRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

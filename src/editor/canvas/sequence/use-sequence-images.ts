@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from "react";
-import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { SequenceLayout } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { useLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useImageTheme } from "#src/editor/shared/theme-choice.ts";

@@ -1,12 +1,12 @@
 import { Flame } from "lucide-react";
 import type { JSX } from "react";
-import type { ShardColumn, ShardTier } from "#src/core/metrics/diagrams/shard-diagram.ts";
+import type { ShardColumn, ShardTier } from "#src/analysis/metrics/diagrams/shard-diagram.ts";
 import {
   type ShardDiagramLayout,
   shardDiagramSizes,
   type Topology,
-} from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
-import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
+} from "#src/analysis/metrics/diagrams/shard-diagram-layout.ts";
+import { utilizationState } from "#src/analysis/metrics/text/utilization-text.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import type { GaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";

@@ -1,11 +1,9 @@
 import { Info, KeyRound, Minimize2 } from "lucide-react";
 import type { CSSProperties, JSX } from "react";
 import { catalog } from "#library/catalog.ts";
-import { holdingsOf } from "#src/core/appearance/data-line.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { kindOfNode } from "#src/core/design/queries.ts";
-import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { holdingsOf } from "#src/analysis/appearance/data-line.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import {
   analyzedLoad,
   describePrimaryFailure,
@@ -14,8 +12,14 @@ import {
   shardColumns,
   shardShares,
   simulatedLoad,
-} from "#src/core/metrics/diagrams/shard-diagram.ts";
-import { layoutShardDiagram, shardDiagramSizes, topologyOf } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
+} from "#src/analysis/metrics/diagrams/shard-diagram.ts";
+import {
+  layoutShardDiagram,
+  shardDiagramSizes,
+  topologyOf,
+} from "#src/analysis/metrics/diagrams/shard-diagram-layout.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";

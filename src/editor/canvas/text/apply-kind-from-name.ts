@@ -1,12 +1,12 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
-import { changeComponentType } from "#src/core/inference/change-component-type.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";

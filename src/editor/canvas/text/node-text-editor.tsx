@@ -1,8 +1,8 @@
 import type { CSSProperties, ReactElement } from "react";
+import { setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { setDescription } from "#src/core/editing/drawing/resize-item.ts";
 import { withShapeGrowth } from "#src/editor/session/shape-growth.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";

@@ -1,7 +1,7 @@
 import { catalog, kindTitle } from "#library/catalog.ts";
-import { type CardAppearance, formatCardMetric } from "#src/core/appearance/card-appearance.ts";
-import { describeType } from "#src/core/appearance/node-appearance.ts";
-import { defaultEdgeMode } from "#src/core/compile/resolve/resolve-edges.ts";
+import { type CardAppearance, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { describeType } from "#src/analysis/appearance/node-appearance.ts";
+import { defaultEdgeMode } from "#src/analysis/compile/resolve/resolve-edges.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { isHiddenGroup } from "#src/core/appearance/is-group.ts";
+import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
 import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes, titleTextOf } from "#src/core/design/geometry/container-title.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { productsOf } from "#src/core/appearance/products-of.ts";
+import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { required } from "#src/core/util/required.ts";

@@ -1,11 +1,11 @@
 import { ChevronDown } from "lucide-react";
 import { type ReactElement, useLayoutEffect, useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
+import { copySteps, edgeStepsOf } from "#src/analysis/editing/journeys/number-steps.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
 import { callsFrom, journeysFrom } from "#src/core/design/queries.ts";
-import { copySteps, edgeStepsOf } from "#src/core/editing/journeys/number-steps.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { type Numbering, numberingSlice, stopNumbering } from "#src/editor/shared/journeys/numbering-state.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";

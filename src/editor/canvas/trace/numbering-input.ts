@@ -1,4 +1,4 @@
-import { appendStep, edgeStepsOf, moveStep, skipStep } from "#src/core/editing/journeys/number-steps.ts";
+import { appendStep, edgeStepsOf, moveStep, skipStep } from "#src/analysis/editing/journeys/number-steps.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { numberingSlice, stopNumbering } from "#src/editor/shared/journeys/numbering-state.ts";

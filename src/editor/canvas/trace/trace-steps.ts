@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
+import { callersUpFrom, type TracedCall, tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
+import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { passThroughPath, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { asJourney } from "#src/core/editing/journeys/as-journey.ts";
-import { callersUpFrom, type TracedCall, tracePath } from "#src/core/editing/journeys/trace-path.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
-import { passThroughPath, routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";

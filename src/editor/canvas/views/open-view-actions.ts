@@ -1,4 +1,4 @@
-import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
+import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { excluding, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";

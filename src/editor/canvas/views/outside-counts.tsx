@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { outsideEndsOf } from "#src/core/appearance/views/view-members.ts";
+import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";

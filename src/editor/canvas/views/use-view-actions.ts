@@ -1,11 +1,11 @@
 import { useMemo } from "react";
-import type * as subjects from "#src/core/appearance/views/create-view.ts";
-import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
+import type * as subjects from "#src/analysis/appearance/views/create-view.ts";
+import { isGroup } from "#src/analysis/appearance/views/view-diagram.ts";
+import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
-import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
@@ -67,7 +67,7 @@ function viewActions(tools: CanvasTools, selectedId: string | null): readonly Ac
     disabledReason: (state) => (ui.get(presentationSlice) ? "End the presentation first." : (check?.(state) ?? null)),
     async run() {
       const { openSubject } = await import("./view-commands.ts");
-      const from = await import("#src/core/appearance/views/create-view.ts");
+      const from = await import("#src/analysis/appearance/views/create-view.ts");
       const state = session.getState();
       const { design, diagram, selectedNodes } = state;
       if (!isViewUnsaved(state)) ui.set(originSlice, diagram.shown?.view.id ?? "");

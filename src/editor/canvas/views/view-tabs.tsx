@@ -1,11 +1,11 @@
 import { Plus, X } from "lucide-react";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
-import { groupSubject } from "#src/core/appearance/views/create-view.ts";
+import { groupSubject } from "#src/analysis/appearance/views/create-view.ts";
+import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { ancestorsOf, canvasItemCount } from "#src/core/design/queries.ts";
 import { mainViewName, type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
-import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { closeQuestion, showQuestion } from "#src/editor/ui-store/open-question.ts";

@@ -1,5 +1,5 @@
 import { useMemo, useState } from "react";
-import { withStoredProducts } from "#src/core/inference/current-products.ts";
+import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";

@@ -1,5 +1,5 @@
 import { useMemo, useState } from "react";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { usedImageIds } from "#src/core/design/images.ts";
 import { recordName } from "#src/core/design/names.ts";

@@ -1,8 +1,8 @@
 import { File, FileText, Image, Link, type LucideIcon, Presentation, Workflow } from "lucide-react";
 import { Tabs } from "radix-ui";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
-import { withoutProposals } from "#src/core/proposals/apply-proposal.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo, useState } from "react";
-import { diagramOf } from "#src/core/appearance/views/view-diagram.ts";
+import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";

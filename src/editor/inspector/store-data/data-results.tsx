@@ -1,15 +1,15 @@
 import { Plus } from "lucide-react";
 import { type JSX, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { holdingsOf } from "#src/core/appearance/data-line.ts";
+import { holdingsOf } from "#src/analysis/appearance/data-line.ts";
+import { explainStaleness, formatFilledBy, formatStaleness } from "#src/analysis/metrics/text/entity-text.ts";
+import { dataRisksOf } from "#src/analysis/risks/open-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Entity, EntityUse } from "#src/core/design/entities/entity.ts";
 import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { explainStaleness, formatFilledBy, formatStaleness } from "#src/core/metrics/text/entity-text.ts";
 import { accessesOf } from "#src/core/results/entity-accesses.ts";
 import type { EntityAccess, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
-import { dataRisksOf } from "#src/core/risks/open-risks.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import recordStyles from "#src/editor/shared/data-model/data-model.module.css";

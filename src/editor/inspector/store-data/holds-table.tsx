@@ -1,14 +1,14 @@
 import { ChevronDown, Table2 } from "lucide-react";
 import { type JSX, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { configuredKey, type Holding, holdingsOf } from "#src/core/appearance/data-line.ts";
+import { configuredKey, type Holding, holdingsOf } from "#src/analysis/appearance/data-line.ts";
+import { suggestKeySpread } from "#src/analysis/inference/names/suggest-data.ts";
+import { describeDiskLimit, formatGrowth } from "#src/analysis/metrics/text/entity-text.ts";
 import { withField } from "#src/core/design/commands/command-result.ts";
 import { setEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import { removeHolding, setShardKey } from "#src/core/design/commands/holding-commands.ts";
 import type { Entity, ShardKey } from "#src/core/design/entities/entity.ts";
 import { entityName, nodeName } from "#src/core/design/names.ts";
-import { suggestKeySpread } from "#src/core/inference/names/suggest-data.ts";
-import { describeDiskLimit, formatGrowth } from "#src/core/metrics/text/entity-text.ts";
 import { findById, hasKeys } from "#src/core/util/collections.ts";
 import { formatNumber, NO_VALUE } from "#src/core/util/format.ts";
 import { sizeUnitOf } from "#src/editor/shared/amount-units.ts";

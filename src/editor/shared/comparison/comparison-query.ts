@@ -1,4 +1,4 @@
-import { maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
+import { maxComparedOptions } from "#src/analysis/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ComparisonQuery } from "#src/editor/session/ports.ts";

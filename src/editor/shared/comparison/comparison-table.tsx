@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from "react";
-import type { ComparedOption, ComparisonRow, OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { ComparedOption, ComparisonRow, OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";

@@ -1,7 +1,7 @@
 import { GitBranchPlus } from "lucide-react";
 import type { ReactNode } from "react";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { closeQuestion } from "#src/editor/ui-store/open-question.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { type ReactElement, type ReactNode, useState } from "react";
-import { isWorsened } from "#src/core/comparison/compare-risks.ts";
+import { isWorsened } from "#src/analysis/comparison/compare-risks.ts";
 import {
   describeChange,
   describeLostGuarantee,
@@ -8,8 +8,13 @@ import {
   formatSeverityChange,
   lostGuaranteesTitle,
   riskListTitles,
-} from "#src/core/comparison/comparison-text.ts";
-import type { ComparedOption, PricedChange, RiskChanges, RiskSummary } from "#src/core/comparison/option-comparison.ts";
+} from "#src/analysis/comparison/comparison-text.ts";
+import type {
+  ComparedOption,
+  PricedChange,
+  RiskChanges,
+  RiskSummary,
+} from "#src/analysis/comparison/option-comparison.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./comparison.module.css";

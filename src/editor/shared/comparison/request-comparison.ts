@@ -1,4 +1,4 @@
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

@@ -8,7 +8,7 @@ import {
   logoSize,
   tileShapes,
   tileSize,
-} from "#src/core/appearance/tile-shapes.ts";
+} from "#src/analysis/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { kindIcons } from "../kind-assets.ts";

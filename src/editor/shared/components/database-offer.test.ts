@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Command, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { required } from "#src/core/util/required.ts";
 import { applyAddition } from "./add-to-database.ts";
 import { type DatabaseOffer, findDatabaseOffer, mergeIntoDatabase } from "./database-offer.ts";

@@ -1,10 +1,10 @@
 import type { ReactElement } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";

@@ -1,6 +1,7 @@
 import { catalog, kindDirectory, kindTitle } from "#library/catalog.ts";
-import { groupPurpose } from "#src/core/appearance/is-group.ts";
-import { productOfPreset } from "#src/core/appearance/products-of.ts";
+import { groupPurpose } from "#src/analysis/appearance/is-group.ts";
+import { productOfPreset } from "#src/analysis/appearance/products-of.ts";
+import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
@@ -10,7 +11,6 @@ import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";

@@ -1,10 +1,10 @@
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { componentCost } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { formatMetricCompact } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
+import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
-import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
-import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
-import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { MetricLink } from "../metric-entry.tsx";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productsOf } from "#src/core/appearance/products-of.ts";
+import { productsOf } from "#src/analysis/appearance/products-of.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createNode } from "./node-creation.ts";
 import { applyPreset, renameKeepingProduct } from "./product-commands.ts";
 

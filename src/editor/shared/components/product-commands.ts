@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productsInName } from "#src/core/appearance/products-of.ts";
+import { productsInName } from "#src/analysis/appearance/products-of.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { renameNode, setProduct } from "#src/core/design/commands/node-commands.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";

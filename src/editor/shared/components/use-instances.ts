@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";

@@ -1,4 +1,6 @@
 import type { JSX } from "react";
+import { guessEndpointLinks } from "#src/analysis/inference/guess-endpoint-links.ts";
+import { serverFit } from "#src/analysis/inference/owner-kinds.ts";
 import { withField } from "#src/core/design/commands/command-result.ts";
 import { removeEndpoint, setEndpoint } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
@@ -6,8 +8,6 @@ import { toEndpointRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { endpointName, entityName, recordName } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
-import { guessEndpointLinks } from "#src/core/inference/guess-endpoint-links.ts";
-import { serverFit } from "#src/core/inference/owner-kinds.ts";
 import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "react";
+import { serverFit } from "#src/analysis/inference/owner-kinds.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { serverFit } from "#src/core/inference/owner-kinds.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { removeEntity, setEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import type { Annotation, Design, Entity } from "#src/core/design/document.ts";

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { liveText, type TableSource, withLiveTables } from "#src/core/appearance/live-tables.ts";
+import { liveText, type TableSource, withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";

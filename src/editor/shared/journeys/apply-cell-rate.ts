@@ -1,7 +1,7 @@
+import { type CellRate, setCellRate } from "#src/analysis/editing/rates/set-cell-rate.ts";
+import { type ClientTraffic, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { type CellRate, setCellRate } from "#src/core/editing/rates/set-cell-rate.ts";
-import { type ClientTraffic, trafficTableOf } from "#src/core/paths/traffic-table.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Session } from "#src/editor/session/session.ts";

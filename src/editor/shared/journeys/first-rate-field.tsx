@@ -1,5 +1,5 @@
 import { type ReactElement, type Ref, useRef, useState } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";

@@ -1,6 +1,6 @@
+import { journeyIdAfter } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyIdAfter } from "#src/core/editing/rates/row-to-journey.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

@@ -1,6 +1,6 @@
+import { joiningJourney, joiningRow } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { joiningJourney, joiningRow } from "#src/core/editing/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedRowOf } from "./selected-row.ts";
 

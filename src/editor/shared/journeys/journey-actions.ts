@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
+import { applyConnectionEdit, routableUsesOf } from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { journeyIdOf, nextId } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
-import { applyConnectionEdit, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
-import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";

@@ -1,5 +1,7 @@
 import { useRef, useState } from "react";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
 import { put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design, Journey } from "#src/core/design/document.ts";
@@ -8,8 +10,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { journeyName, recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
-import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
-import { updateJourneyWithinTotal } from "#src/core/editing/rates/set-cell-rate.ts";
 import { formatNumber, ratePeriodOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

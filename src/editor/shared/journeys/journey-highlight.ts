@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
-import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { callAll } from "#src/core/util/listeners.ts";

@@ -1,6 +1,6 @@
+import { movedJourneys } from "#src/analysis/paths/handled-by.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { movedJourneys } from "#src/core/paths/handled-by.ts";
 
 /** Returns a sentence about the other journeys whose guessed service changed with an edit, or an empty string. */
 export function describeMovedJourneys(before: Design, after: Design, editedId: string): string {

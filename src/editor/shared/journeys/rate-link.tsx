@@ -1,5 +1,5 @@
 import { Link2 } from "lucide-react";
-import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { isLinkedToRequirements, linkedRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";

@@ -1,7 +1,7 @@
+import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyIdAfter, onRow } from "#src/core/editing/rates/row-to-journey.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice, selectedServiceRowSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,9 +1,9 @@
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import type { TracedCall } from "#src/analysis/editing/journeys/trace-path.ts";
+import type { JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import type { TracedCall } from "#src/core/editing/journeys/trace-path.ts";
-import type { JourneySteps } from "#src/core/metrics/steps/journey-steps.ts";
-import { splitByService } from "#src/core/paths/split-by-service.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { isEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";

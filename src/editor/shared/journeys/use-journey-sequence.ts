@@ -1,10 +1,10 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { traceSequence, withCallIndices } from "#src/core/compile/trace-routing.ts";
+import { traceSequence, withCallIndices } from "#src/analysis/compile/trace-routing.ts";
+import { asJourney, type EditedJourney } from "#src/analysis/editing/journeys/as-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { asJourney, type EditedJourney } from "#src/core/editing/journeys/as-journey.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

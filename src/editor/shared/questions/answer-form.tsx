@@ -1,6 +1,6 @@
 import { type FormEvent, type ReactElement, type ReactNode, useState } from "react";
-import { readOtherAnswer } from "#src/core/assumptions/questions/other-answer.ts";
-import type { AnswerResult, Question } from "#src/core/assumptions/questions/question.ts";
+import { readOtherAnswer } from "#src/analysis/assumptions/questions/other-answer.ts";
+import type { AnswerResult, Question } from "#src/analysis/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";

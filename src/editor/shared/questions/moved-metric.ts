@@ -1,10 +1,10 @@
-import { type AnswerResult, minImpact, type Question } from "#src/core/assumptions/questions/question.ts";
+import { type AnswerResult, minImpact, type Question } from "#src/analysis/assumptions/questions/question.ts";
+import { formatThroughput, noLoadMeetsSlo } from "#src/analysis/metrics/headline-metrics.ts";
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatThroughput, noLoadMeetsSlo } from "#src/core/metrics/headline-metrics.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 interface Metric {
   readonly title: string;

@@ -1,5 +1,5 @@
 import { type MouseEvent, useId, useRef } from "react";
-import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/core/advice/lead-fix.ts";
+import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { useIsReadOnly, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,6 +1,6 @@
 import { Suspense } from "react";
-import { needsFix } from "#src/core/metrics/text/lead-sentence.ts";
-import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
+import { needsFix } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import type { FixListProps } from "./lead-fixes-list.tsx";

@@ -1,13 +1,13 @@
 import { ChevronUp, MessageCircleQuestionMark, MousePointer2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { Fragment, useEffect, useRef, useState } from "react";
+import { formatEvidenceLabel, formatEvidenceValue } from "#src/analysis/risks/format-evidence.ts";
+import { formatBudgetUse } from "#src/analysis/risks/format-findings.ts";
+import { failureOf } from "#src/analysis/risks/risk-failure.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/risks/format-evidence.ts";
-import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
-import { failureOf } from "#src/core/risks/risk-failure.ts";
 import { showDrill, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

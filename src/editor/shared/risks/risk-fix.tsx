@@ -1,15 +1,20 @@
 import { ArrowRight, Lightbulb, Wrench } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import { assessFix } from "#src/core/advice/assess-fix.ts";
-import type { FixEffect } from "#src/core/advice/fix-effect.ts";
+import { assessFix } from "#src/analysis/advice/assess-fix.ts";
+import type { FixEffect } from "#src/analysis/advice/fix-effect.ts";
+import { applyFix } from "#src/analysis/risks/apply-fix.ts";
+import {
+  listMetricChanges,
+  type MetricChange,
+  recoveryMsOf,
+  riskCountChange,
+} from "#src/analysis/risks/metric-changes.ts";
+import { isOverload } from "#src/analysis/risks/open-risks.ts";
+import { failureAfterFix, failureOf } from "#src/analysis/risks/risk-failure.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { applyFix } from "#src/core/risks/apply-fix.ts";
-import { listMetricChanges, type MetricChange, recoveryMsOf, riskCountChange } from "#src/core/risks/metric-changes.ts";
-import { isOverload } from "#src/core/risks/open-risks.ts";
-import { failureAfterFix, failureOf } from "#src/core/risks/risk-failure.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import { revealedSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

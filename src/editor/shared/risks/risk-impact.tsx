@@ -1,8 +1,8 @@
 import { Power, Route } from "lucide-react";
+import { type ImpactStep, liveImpactChain, predictedImpactChain } from "#src/analysis/risks/impact-chain.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { type ImpactStep, liveImpactChain, predictedImpactChain } from "#src/core/risks/impact-chain.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

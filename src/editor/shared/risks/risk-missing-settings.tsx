@@ -1,12 +1,12 @@
 import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
+import { commonFieldTitles } from "#src/analysis/risks/evaluation/missing-settings-risk.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { MissingSetting } from "#src/core/results/risk.ts";
-import { commonFieldTitles } from "#src/core/risks/evaluation/missing-settings-risk.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { showSettings } from "../show-settings.ts";
 import styles from "./risk-card.module.css";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { FixEffect } from "#src/core/advice/fix-effect.ts";
+import type { FixEffect } from "#src/analysis/advice/fix-effect.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

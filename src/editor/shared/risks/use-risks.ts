@@ -1,6 +1,6 @@
+import { isOverload, openRisksOf } from "#src/analysis/risks/open-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { isOverload, openRisksOf } from "#src/core/risks/open-risks.ts";
 import { unchecked } from "#src/editor/session/ports.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

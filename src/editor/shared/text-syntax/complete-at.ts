@@ -1,6 +1,6 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { Draft } from "#src/io/text-syntax/design-draft.ts";
 import { namesProduct, typeInParentheses } from "#src/io/text-syntax/name-qualifiers.ts";

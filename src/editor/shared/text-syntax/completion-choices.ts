@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
+import { presetForNode } from "#src/analysis/inference/names/preset-for-name.ts";
 import { hostingsFor, machinesFor } from "#src/core/component-api/deployment/hostings.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { ascending, getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";

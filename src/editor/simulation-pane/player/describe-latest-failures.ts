@@ -1,10 +1,10 @@
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { formatCountOf, formatQuantity } from "#src/core/util/plurals.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 /** Covers injected failures and their ends, but not the system's reactions. */
 const sentences: Partial<Record<SimulationLogEntry["type"], (target: string, amount: number) => string>> = {

@@ -1,13 +1,13 @@
-import { isBacklog } from "#src/core/compile/simulation/run-totals.ts";
-import { replicaSetId } from "#src/core/design/replica-set-id.ts";
-import { busyFraction, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import { isBacklog } from "#src/analysis/compile/simulation/run-totals.ts";
+import { busyFraction, type LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import {
   isJourneyDown,
   type LiveJourney,
   type LiveTraffic,
   liveFailedShare,
   trafficAt,
-} from "#src/core/metrics/simulation/live-traffic.ts";
+} from "#src/analysis/metrics/simulation/live-traffic.ts";
+import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
+import { liveStateAt } from "#src/analysis/metrics/simulation/live-state.ts";
 import { journeyPoint, nodePoint, seriesPoint } from "#tests/support/series-points.ts";
 import { failurePeriods } from "./failure-periods.ts";
 import { fitAxis, referenceLabelAnchor, splitLine } from "./live-chart.tsx";

@@ -1,9 +1,9 @@
 import { memo, useState } from "react";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { liveJourneyId } from "#src/analysis/metrics/live-tiles.ts";
+import type { LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
+import { secondsPerPoint } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { liveJourneyId } from "#src/core/metrics/live-tiles.ts";
-import type { LiveState } from "#src/core/metrics/simulation/live-state.ts";
-import { secondsPerPoint } from "#src/core/metrics/simulation/live-traffic.ts";
 import { useShownRun } from "#src/editor/shared/simulate.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";

@@ -1,12 +1,12 @@
 import { Ellipsis, Pause, Play, RotateCcw, X } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
-import { effectScenarios } from "#src/core/compile/scenario.ts";
+import { effectScenarios } from "#src/analysis/compile/scenario.ts";
+import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { statusLabels } from "#src/analysis/metrics/simulation/completion-rate.ts";
+import { describeDifferences } from "#src/analysis/metrics/simulation/expected-run.ts";
+import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
-import { describeDifferences } from "#src/core/metrics/simulation/expected-run.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { recover, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";

@@ -1,7 +1,7 @@
+import { describeTotals } from "#src/analysis/metrics/simulation/describe-totals.ts";
+import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
 import { MAX_VISITS } from "#src/core/engine/simulation/results/visit-limit.ts";
-import { describeTotals } from "#src/core/metrics/simulation/describe-totals.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { hasEndedEarly } from "#src/editor/session/simulation-controller.ts";
 import { useShownRun } from "#src/editor/shared/simulate.ts";
 import { showQuestion } from "#src/editor/ui-store/open-question.ts";

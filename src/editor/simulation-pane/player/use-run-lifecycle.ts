@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { pruneWhatIfEffects } from "#src/editor/session/prune-what-if-effects.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";

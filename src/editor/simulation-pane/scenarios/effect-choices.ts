@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { resolveZones, spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
-import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
+import { resolveZones, spreadZones } from "#src/analysis/compile/resolve/zone-losses.ts";
+import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -8,7 +9,6 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { definedFields, findById, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];
 

@@ -1,10 +1,10 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
+import { schedulePlayback } from "#src/analysis/metrics/simulation/playback-schedule.ts";
+import { describeEffect, formatEffectTiming } from "#src/analysis/what-if/format-effect.ts";
+import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { updateScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
-import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
-import { describeEffect, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
-import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
+import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { timeTicks } from "#src/core/util/axis-ticks.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { formatSimulatedTime } from "../simulation-text.ts";
 import { withTimes } from "./scenario-edits.ts";

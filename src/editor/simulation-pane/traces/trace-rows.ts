@@ -1,4 +1,4 @@
-import { type NetworkTime, visitNetworkTimes } from "#src/core/metrics/simulation/visit-network-times.ts";
+import { type NetworkTime, visitNetworkTimes } from "#src/analysis/metrics/simulation/visit-network-times.ts";
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { appendTo, maxOf, sumBy } from "#src/core/util/collections.ts";
 

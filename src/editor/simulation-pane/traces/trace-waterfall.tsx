@@ -1,11 +1,11 @@
 import { useState } from "react";
+import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatQueueDelay } from "#src/core/util/format.ts";
-import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";

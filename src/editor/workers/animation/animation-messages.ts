@@ -1,7 +1,7 @@
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import type { Routes } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
-import type { Routes } from "#src/core/metrics/simulation/request-dot-position.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 
 /**

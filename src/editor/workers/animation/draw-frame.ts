@@ -1,10 +1,10 @@
-import { type CardAppearance, formatCardMetric, noMetrics } from "#src/core/appearance/card-appearance.ts";
-import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
+import { type CardAppearance, formatCardMetric, noMetrics } from "#src/analysis/appearance/card-appearance.ts";
+import { liveAppearance } from "#src/analysis/appearance/live-appearance.ts";
+import { type LiveNode, liveStateAt, pointAt } from "#src/analysis/metrics/simulation/live-state.ts";
+import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulation/request-animator.ts";
+import { pointAlong } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { type LiveNode, liveStateAt, pointAt } from "#src/core/metrics/simulation/live-state.ts";
-import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
-import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { metricsLayout } from "#src/io/svg/draw-card-metrics.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { withLayout } from "#src/core/appearance/with-layout.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";

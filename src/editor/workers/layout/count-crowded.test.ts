@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";

@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { cardScales, legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
+import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type BoxesById, overlaps, routeLength, type Size } from "#src/core/design/geometry/box.ts";

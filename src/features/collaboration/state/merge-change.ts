@@ -1,3 +1,4 @@
+import { updateProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { applyChange, type Change, type RecordChange, type TableChange } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
@@ -9,7 +10,6 @@ import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
 import { type RecordMerger, recordMergerOf } from "#src/core/design/proposals/merge-proposal.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
-import { updateProposal } from "#src/core/proposals/proposal-commands.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";

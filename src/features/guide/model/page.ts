@@ -1,6 +1,6 @@
 import * as v from "valibot";
+import type { ExperimentOptions } from "#src/analysis/what-if/optimization-experiment.ts";
 import { unique } from "#src/core/util/collections.ts";
-import type { ExperimentOptions } from "#src/core/what-if/optimization-experiment.ts";
 import { questionnaireIds, readQuestionnaire } from "./selection/questionnaires.ts";
 import { type SourceId, sourceIdSchema } from "./sources.ts";
 import type { WorkedExampleId } from "./worked-examples.ts";

@@ -1,8 +1,8 @@
 import { useEffect, useState } from "react";
 import { kindTitle } from "#library/catalog.ts";
+import type { SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { useAction, useDiagram, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,7 +1,7 @@
+import type { SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";
 import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
 import styles from "./experiment-chart.module.css";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useDesign, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { joinRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import { applyChange, invertChange } from "#src/core/design/change.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { joinRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { required } from "#src/core/util/required.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";

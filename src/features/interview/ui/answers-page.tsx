@@ -1,17 +1,17 @@
 import { useMemo } from "react";
-import { failureSteps } from "#src/core/design/failure-answers.ts";
-import { capitalize } from "#src/core/util/format.ts";
-import { buildDrill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
-import { extentOf } from "#src/core/what-if/drill/outage-facts.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
+import { buildDrill, stepTitles, userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
+import { extentOf } from "#src/analysis/what-if/drill/outage-facts.ts";
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
 import {
   formatOutageErrors,
   formatOutageName,
   formatOutageVerdict,
   outageLevelOf,
-} from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
+import { failureSteps } from "#src/core/design/failure-answers.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { ChoiceList } from "./choice-list.tsx";
 import styles from "./drill.module.css";

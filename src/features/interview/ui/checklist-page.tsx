@@ -1,17 +1,17 @@
 import { Check, CircleDashed, CircleHelp, Pencil } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
-import { nodeName } from "#src/core/design/names.ts";
-import { formatCount } from "#src/core/util/format.ts";
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   type ChecklistItem,
   checklistGroups,
   checklistOf,
   checklistTitles,
   countOpenQuestions,
-} from "#src/core/what-if/drill/checklist.ts";
-import type { DrillContext } from "#src/core/what-if/drill/outage-facts.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/drill/checklist.ts";
+import type { DrillContext } from "#src/analysis/what-if/drill/outage-facts.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { ChoiceList } from "./choice-list.tsx";
 import styles from "./drill.module.css";

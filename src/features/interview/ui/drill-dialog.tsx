@@ -1,9 +1,9 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import type { DrillContext } from "#src/analysis/what-if/drill/outage-facts.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
-import type { DrillContext } from "#src/core/what-if/drill/outage-facts.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
 import { type DrillView, showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

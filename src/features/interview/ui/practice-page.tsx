@@ -1,9 +1,9 @@
 import { useMemo, useRef } from "react";
 import { flushSync } from "react-dom";
+import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
 import { setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import { type FailureStep, failureSteps } from "#src/core/design/failure-answers.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ChangeType } from "#src/core/comparison/design-change.ts";
+import type { ChangeType } from "#src/analysis/comparison/design-change.ts";
 import { groupSaves } from "./group-saves.ts";
 import type { Version } from "./version-history.ts";
 

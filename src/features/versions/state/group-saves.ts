@@ -1,4 +1,4 @@
-import type { ChangeLine } from "#src/core/comparison/design-change.ts";
+import type { ChangeLine } from "#src/analysis/comparison/design-change.ts";
 import { formatRelativeDay } from "./format-timestamp.ts";
 import type { Version } from "./version-history.ts";
 

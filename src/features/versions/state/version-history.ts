@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { catalog } from "#library/catalog.ts";
-import { compareDesigns, type DesignComparison, describeChanges } from "#src/core/comparison/compare-designs.ts";
-import { compareOptions } from "#src/core/comparison/compare-options.ts";
-import type { ChangeLine } from "#src/core/comparison/design-change.ts";
-import type { EvaluatedOption, OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import { compareDesigns, type DesignComparison, describeChanges } from "#src/analysis/comparison/compare-designs.ts";
+import { compareOptions } from "#src/analysis/comparison/compare-options.ts";
+import type { ChangeLine } from "#src/analysis/comparison/design-change.ts";
+import type { EvaluatedOption, OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { restoreVersion } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";

@@ -1,4 +1,4 @@
-import type { ChangeType as Sign } from "#src/core/comparison/design-change.ts";
+import type { ChangeType as Sign } from "#src/analysis/comparison/design-change.ts";
 import styles from "./versions.module.css";
 
 const symbols = { new: "+", gone: "−", changed: "~" } as const;

@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import type { OptionComparison } from "#src/core/comparison/option-comparison.ts";
+import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { required } from "#src/core/util/required.ts";
 import { ComparisonTable } from "#src/editor/shared/comparison/comparison-table.tsx";
 import { OptionDetails } from "#src/editor/shared/comparison/option-details.tsx";

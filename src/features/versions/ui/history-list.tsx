@@ -1,6 +1,6 @@
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
+import { maxThroughputOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { productsIn } from "#src/core/inference/names/parse-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";

@@ -1,6 +1,6 @@
+import { isAsyncIfDashed } from "#src/analysis/inference/rules/guess-from-labels.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { isAsyncIfDashed } from "#src/core/inference/rules/guess-from-labels.ts";
 import {
   appendTo,
   definedFields,

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { productsOf } from "#src/core/appearance/products-of.ts";
+import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { matchRow, type PatternTable } from "../../import/collections.ts";
 

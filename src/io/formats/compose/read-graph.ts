@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { addTo, ascending, definedFields, indexById, onlyItem, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type {

@@ -1,11 +1,11 @@
 import { catalog } from "#library/catalog.ts";
-import { withAutoSizes } from "#src/core/compile/auto-size.ts";
+import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { costsByElement } from "#src/analysis/metrics/cost-text.ts";
+import { settingAssumptions } from "#src/analysis/metrics/definitions/assumptions.ts";
+import { costOwnerName } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { journeySloVerdict } from "#src/analysis/metrics/journey-slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
-import { costsByElement } from "#src/core/metrics/cost-text.ts";
-import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
-import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { ExportInput, TableName } from "../formats.ts";

@@ -1,5 +1,5 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { areaOf, bottomOf, centerOf } from "#src/core/design/geometry/box.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { descending, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";

@@ -1,5 +1,5 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { areaOf } from "#src/core/design/geometry/box.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { distanceBetween, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isOnlySizes } from "./read-sizes.ts";

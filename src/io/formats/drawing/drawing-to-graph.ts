@@ -1,8 +1,8 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { normalizeSpelling } from "#src/analysis/inference/names/recognize-name.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { areaOf } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
 import { appendTo, definedFields, descending, groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";

@@ -1,6 +1,6 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { indexNeighbors } from "../../import/find-islands.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";

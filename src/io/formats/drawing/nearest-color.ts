@@ -1,4 +1,4 @@
-import { palettes } from "#src/core/appearance/palette.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import { type Color, styleValues } from "#src/core/design/style/style.ts";
 import { minBy } from "#src/core/util/collections.ts";
 

@@ -1,5 +1,5 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { joinLabelLines, namesProduct } from "../../text-syntax/name-qualifiers.ts";
 
 interface SplitLabel {

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { ImportedComponent } from "../../import/imported-graph.ts";
 import type { TypeClues } from "../../import/weigh-clues.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { distanceOf } from "#src/core/compile/resolve/network-distance.ts";
+import { distanceOf } from "#src/analysis/compile/resolve/network-distance.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { state } from "#tests/support/io/terraform-state.ts";
 

@@ -1,5 +1,5 @@
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
 import { definedFields, getOrCreate, maxBy, onlyItem, sumBy } from "#src/core/util/collections.ts";
 import { indexBy, matchRow, type PatternTable } from "../../import/collections.ts";
 import { privateAccess, publicAccess } from "../../import/evidence.ts";

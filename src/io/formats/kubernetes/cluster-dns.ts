@@ -1,4 +1,4 @@
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { getOrCreate, minBy, onlyItem } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import { collect, fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";

@@ -1,5 +1,5 @@
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
-import { hasTier } from "#src/core/inference/tiers.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
+import { hasTier } from "#src/analysis/inference/tiers.ts";
 import { appendTo, groupBy, keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, UnreadLimit } from "#src/io/import/imported-graph.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { env, type Fields, read, resource, service, workload } from "#tests/support/io/manifests.ts";

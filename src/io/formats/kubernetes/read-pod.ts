@@ -1,4 +1,4 @@
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { definedFields, excluding, getOrCreate, unique } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";

@@ -1,4 +1,4 @@
-import { tierOf } from "#src/core/inference/orient-lines.ts";
+import { tierOf } from "#src/analysis/inference/orient-lines.ts";
 import { groupBy, lookUpAll } from "#src/core/util/collections.ts";
 import { findIslands, type Tie } from "../../import/find-islands.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";

@@ -1,5 +1,5 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { inferFlow } from "#src/io/import/flow/infer-flow.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
   componentsOf,
   connectionsOf,

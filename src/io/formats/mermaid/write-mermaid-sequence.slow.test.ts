@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { routeLabel } from "#src/analysis/metrics/text/call-label.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { routeLabel } from "#src/core/metrics/text/call-label.ts";
 import { type JourneySequence, sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { importChart } from "#tests/support/io/charts.ts";
 import { awkwardNames, designNamed, sequenceOf, sequenceTestDesigns } from "#tests/support/sequences.ts";

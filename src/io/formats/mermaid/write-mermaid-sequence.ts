@@ -1,7 +1,7 @@
+import { callLabel } from "#src/analysis/metrics/text/call-label.ts";
+import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { callLabel } from "#src/core/metrics/text/call-label.ts";
-import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import {
   directCalls,
   type JourneySequence,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { indexReports, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
+import { indexReports, strokeStyleOf } from "#src/analysis/appearance/edge-appearance.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nodeName } from "#src/core/design/names.ts";

@@ -1,11 +1,11 @@
-import { indexReports } from "#src/core/appearance/edge-appearance.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { indexReports } from "#src/analysis/appearance/edge-appearance.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { describeUtilization } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
-import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo, joinNonEmpty } from "#src/core/util/collections.ts";

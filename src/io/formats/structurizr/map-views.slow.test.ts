@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { isGroup } from "#src/core/appearance/views/view-diagram.ts";
-import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
+import { isGroup } from "#src/analysis/appearance/views/view-diagram.ts";
+import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { idsOf, indexById, lookUpAll } from "#src/core/util/collections.ts";

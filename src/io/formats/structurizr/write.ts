@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { machineCount, setSizeOf } from "#src/core/appearance/node-appearance.ts";
-import { shownNodeIds } from "#src/core/appearance/views/view-members.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { machineCount, setSizeOf } from "#src/analysis/appearance/node-appearance.ts";
+import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { toSingleLine } from "#src/core/util/format.ts";

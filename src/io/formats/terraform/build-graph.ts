@@ -1,5 +1,5 @@
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields, keyBy, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

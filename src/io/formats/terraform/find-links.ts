@@ -1,4 +1,4 @@
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { ascending, getOrCreate } from "#src/core/util/collections.ts";
 import { ReadError } from "../../import/read-error.ts";
 import { callPath } from "./find-references.ts";

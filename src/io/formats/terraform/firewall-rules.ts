@@ -1,4 +1,4 @@
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { appendTo, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { PatternTable } from "#src/io/import/collections.ts";
 import { matchRow } from "#src/io/import/collections.ts";

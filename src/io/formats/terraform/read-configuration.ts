@@ -1,4 +1,4 @@
-import { prefer } from "#src/core/inference/find-missing-calls.ts";
+import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { appendTo, getOrCreate, groupBy, isObject, keyBy, unique } from "#src/core/util/collections.ts";
 import { asList, asRecords, asString, asText, fieldAt, type JsonRecord } from "#src/io/import/json-source.ts";
 import { flatten, pathsOf } from "./read-resources.ts";

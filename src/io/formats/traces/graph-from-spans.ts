@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { definedFields, sum } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";

@@ -1,4 +1,4 @@
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { descending, getOrCreate, groupBy, sum, sumBy } from "#src/core/util/collections.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { explicitOperation, isGeneric, isPost, operationName } from "./operations.ts";

@@ -1,6 +1,6 @@
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
 import { ascending, mapValues, sum, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";

@@ -1,6 +1,6 @@
-import { productsIn } from "#src/core/inference/names/parse-name.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { urlOf } from "./operations.ts";
 import { attributeOf, type Span } from "./span.ts";

@@ -1,5 +1,5 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import type { ImportedComponent, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { findKindGuess } from "#src/io/import/resolve-kind.ts";

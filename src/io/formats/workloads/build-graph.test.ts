@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
 import { importGraph, listEdges } from "#tests/support/io/import-graph.ts";
 import { resource, toYaml, workload } from "#tests/support/io/manifests.ts";
 import { readDeployment } from "#tests/support/io/read-deployment.ts";

@@ -1,5 +1,5 @@
+import { hasTier } from "#src/analysis/inference/tiers.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { hasTier } from "#src/core/inference/tiers.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent, ImportedGraph } from "#src/io/import/imported-graph.ts";

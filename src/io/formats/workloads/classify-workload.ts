@@ -1,6 +1,6 @@
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { frontendNames, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
-import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { frontendNames, tierOfKind } from "#src/core/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { type ResolvedKind, resolveKind } from "#src/io/import/resolve-kind.ts";
 import { matchRow, type PatternTable } from "../../import/collections.ts";

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { catalog } from "#library/catalog.ts";
+import { isApplication } from "#src/analysis/inference/tiers.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
-import { isApplication } from "#src/core/inference/tiers.ts";
 import { addTo, ascending, definedFields, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { indexBy } from "#src/io/import/collections.ts";

@@ -1,4 +1,4 @@
-import { hasTier, isApplication, isBackingService } from "#src/core/inference/tiers.ts";
+import { hasTier, isApplication, isBackingService } from "#src/analysis/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import { browserVariables } from "../../import/flow/infer-types.ts";

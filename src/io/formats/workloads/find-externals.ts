@@ -1,7 +1,7 @@
+import { subjectOf } from "#src/analysis/inference/find-missing-calls.ts";
+import { hasTier, isApplication, isBackingService, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { subjectOf } from "#src/core/inference/find-missing-calls.ts";
-import { hasTier, isApplication, isBackingService, tierOfKind } from "#src/core/inference/tiers.ts";
 import { definedFields, getOrCreate, onlyItem } from "#src/core/util/collections.ts";
 import { indexBy } from "#src/io/import/collections.ts";
 import { publicUrlNames } from "#src/io/import/evidence.ts";

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { isApplication } from "#src/analysis/inference/tiers.ts";
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
-import { isApplication } from "#src/core/inference/tiers.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { parseBytes, parseDurationMs, parseWhole } from "./quantities.ts";

@@ -1,6 +1,6 @@
+import type { Tier } from "#src/analysis/inference/tiers.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import type { Tier } from "#src/core/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type {
   ImportedComponent,

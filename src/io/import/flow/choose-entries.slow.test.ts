@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { loadsAt, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { openFiles } from "../../open-file.ts";

@@ -1,7 +1,7 @@
-import { isDatabase, prefer } from "#src/core/inference/find-missing-calls.ts";
-import { mentionsRedis } from "#src/core/inference/names/product-families.ts";
-import { isConsumerKind } from "#src/core/inference/sketch.ts";
-import { isApplication } from "#src/core/inference/tiers.ts";
+import { isDatabase, prefer } from "#src/analysis/inference/find-missing-calls.ts";
+import { mentionsRedis } from "#src/analysis/inference/names/product-families.ts";
+import { isConsumerKind } from "#src/analysis/inference/sketch.ts";
+import { isApplication } from "#src/analysis/inference/tiers.ts";
 import { groupBy, nonEmpty, onlyItem } from "#src/core/util/collections.ts";
 import { isPublic } from "../evidence.ts";
 import {

@@ -1,4 +1,4 @@
-import { type Tier, tierOfKind } from "#src/core/inference/tiers.ts";
+import { type Tier, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph, KindGuess } from "../imported-graph.ts";
 import { resolveKind } from "../resolve-kind.ts";
 

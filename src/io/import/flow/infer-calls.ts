@@ -1,5 +1,5 @@
-import { findMissingCalls } from "#src/core/inference/find-missing-calls.ts";
-import { isApplication } from "#src/core/inference/tiers.ts";
+import { findMissingCalls } from "#src/analysis/inference/find-missing-calls.ts";
+import { isApplication } from "#src/analysis/inference/tiers.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { findConsumers } from "./find-consumers.ts";
 import { type FlowGraph, isActiveCall } from "./flow-graph.ts";

@@ -1,7 +1,7 @@
+import { createSketch, depthsFrom, roleOf, type SketchNode } from "#src/analysis/inference/sketch.ts";
+import { tierOfKind } from "#src/analysis/inference/tiers.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { isShape, touchesShape } from "#src/core/design/style/shapes.ts";
-import { createSketch, depthsFrom, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
-import { tierOfKind } from "#src/core/inference/tiers.ts";
 import { indexById, unique } from "#src/core/util/collections.ts";
 import type { AppliedLayer } from "../apply-layer.ts";
 import { rankOf } from "../evidence.ts";

@@ -1,7 +1,7 @@
-import { anyTerm, controlTools, toTermText } from "#src/core/inference/names/control-tools.ts";
-import { productsIn } from "#src/core/inference/names/parse-name.ts";
-import { isBackingKind } from "#src/core/inference/sketch.ts";
-import { hasTier, isBackingService } from "#src/core/inference/tiers.ts";
+import { anyTerm, controlTools, toTermText } from "#src/analysis/inference/names/control-tools.ts";
+import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
+import { isBackingKind } from "#src/analysis/inference/sketch.ts";
+import { hasTier, isBackingService } from "#src/analysis/inference/tiers.ts";
 import { rankOf } from "../evidence.ts";
 import type { FlowNode } from "./flow-graph.ts";
 

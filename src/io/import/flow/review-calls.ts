@@ -1,6 +1,6 @@
-import { findNamesake, isDatabase, isReplica, prefer } from "#src/core/inference/find-missing-calls.ts";
-import { isBackingKind } from "#src/core/inference/sketch.ts";
-import { hasTier, isApplication, isBackingService } from "#src/core/inference/tiers.ts";
+import { findNamesake, isDatabase, isReplica, prefer } from "#src/analysis/inference/find-missing-calls.ts";
+import { isBackingKind } from "#src/analysis/inference/sketch.ts";
+import { hasTier, isApplication, isBackingService } from "#src/analysis/inference/tiers.ts";
 import { publicUrlNames, rankOf } from "../evidence.ts";
 import { type FlowCall, type FlowGraph, type FlowNode, isActiveCall, targetsOf } from "./flow-graph.ts";
 

@@ -1,4 +1,4 @@
-import { mentionsRedis } from "#src/core/inference/names/product-families.ts";
+import { mentionsRedis } from "#src/analysis/inference/names/product-families.ts";
 import { type FlowCall, type FlowGraph, type FlowNode, isActiveCall } from "./flow-graph.ts";
 
 /** A job library's own cache, such as CELERY_CACHE_BACKEND, serves no requests. */

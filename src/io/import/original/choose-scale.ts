@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { descriptionFont, descriptionHeightAt, layoutCard } from "#src/core/appearance/card-content.ts";
-import { fitsShapeText } from "#src/core/appearance/marks/box-marks.ts";
+import { descriptionFont, descriptionHeightAt, layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { fitsShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
+import { minSizeOf } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import {
   areaOf,
@@ -15,7 +16,6 @@ import { textSizes } from "#src/core/design/geometry/layout-text.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import type { StyleValue } from "#src/core/design/style/style.ts";
-import { minSizeOf } from "#src/core/editing/drawing/resize-item.ts";
 import { maxOf, minBy, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { DrawnAppearance } from "./drawn-items.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
-import { routeScene } from "#src/core/appearance/styled-edges.ts";
+import { mergedEdgeLabel } from "#src/analysis/appearance/group-appearance.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";

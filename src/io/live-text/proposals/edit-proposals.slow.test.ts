@@ -1,17 +1,17 @@
 import { describe, expect, it, vi } from "vitest";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { applyProposal } from "#src/core/proposals/apply-proposal.ts";
-import { saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { currentWording } from "../current-wording.ts";
 import { editText, showText } from "../live-text.ts";
 import { writeDesignText } from "./write-proposals.ts";
 
-vi.mock("#src/core/proposals/apply-proposal.ts", { spy: true });
+vi.mock("#src/analysis/proposals/apply-proposal.ts", { spy: true });
 
 const block = 'proposal "Cache" {\n  # Hot keys\n  shop  ->  redis\n  ledger x3\n}';
 const text = `users 1k/s -> shop x2 -> pg\n\n# Option 1\n${block}\n\nshop -> ledger`;

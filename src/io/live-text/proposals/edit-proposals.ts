@@ -1,9 +1,14 @@
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import {
+  newProposalId,
+  removeProposal,
+  renameProposal,
+  saveProposal,
+} from "#src/analysis/proposals/proposal-commands.ts";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import { applyEach, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
-import { newProposalId, removeProposal, renameProposal, saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import { formatTextError } from "../../text-syntax/plan-text.ts";
 import { type Applied, applyBlock, failAt, headerOf, type Outcome } from "../../text-syntax/proposals/apply-block.ts";

@@ -1,7 +1,7 @@
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { applyBlock, headerOf } from "../../text-syntax/proposals/apply-block.ts";
 import { parseBlock } from "../../text-syntax/proposals/parse-block.ts";

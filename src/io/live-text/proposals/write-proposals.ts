@@ -1,6 +1,6 @@
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { writeJson } from "../../text-syntax/declarations/record-facts.ts";

@@ -1,12 +1,12 @@
+import { setInDesign, settingAssumptions } from "#src/analysis/metrics/definitions/assumptions.ts";
+import { explainMetric, type MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
+import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
+import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
-import { setInDesign, settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
-import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
-import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
-import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { formatBytes, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { type Blocks, heading, list, strong, table, text, titledList } from "../document.ts";

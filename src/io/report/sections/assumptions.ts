@@ -1,16 +1,16 @@
-import { verdictNote } from "#src/core/assumptions/guess.ts";
-import { groupGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import { availabilityCaveat } from "#src/core/metrics/text/availability-text.ts";
-import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
+import { verdictNote } from "#src/analysis/assumptions/guess.ts";
+import { groupGuesses, reportGuesses } from "#src/analysis/assumptions/report-guesses.ts";
+import { availabilityCaveat } from "#src/analysis/metrics/text/availability-text.ts";
+import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import {
   describeHowToSet,
   formatInputRange,
   likelyMetricNames,
   likelyRangeDefinition,
-} from "#src/core/metrics/text/likely-text.ts";
+} from "#src/analysis/metrics/text/likely-text.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { formatOutageErrors } from "#src/analysis/what-if/format-what-if.ts";
+import { withStressedStates } from "#src/analysis/what-if/stressed-states.ts";
+import { whatIf as outagesOf } from "#src/analysis/what-if/what-if.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import { formatOutageErrors } from "#src/core/what-if/format-what-if.ts";
-import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
-import { whatIf as outagesOf } from "#src/core/what-if/what-if.ts";
 import { contextWithOutages, markdownOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";

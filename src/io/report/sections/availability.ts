@@ -1,19 +1,13 @@
-import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { availabilityCaveat, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
-import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
-import { overloadedIds } from "#src/core/results/loads-report.ts";
-import { formatDurationMs } from "#src/core/util/format.ts";
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { formatShortList } from "#src/core/util/short-list.ts";
-import { describeTransition } from "#src/core/what-if/describe-journey-impact.ts";
-import { describeDetection } from "#src/core/what-if/drill/describe-detection.ts";
-import { formatFailureFrequency } from "#src/core/what-if/drill/describe-failure.ts";
-import { listResponses } from "#src/core/what-if/drill/describe-response.ts";
-import { userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
-import { type OutageFacts, outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
+import { availabilityCaveat, formatDowntime } from "#src/analysis/metrics/text/availability-text.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
+import { describeTransition } from "#src/analysis/what-if/describe-journey-impact.ts";
+import { describeDetection } from "#src/analysis/what-if/drill/describe-detection.ts";
+import { formatFailureFrequency } from "#src/analysis/what-if/drill/describe-failure.ts";
+import { listResponses } from "#src/analysis/what-if/drill/describe-response.ts";
+import { userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
+import { type OutageFacts, outageFacts } from "#src/analysis/what-if/drill/outage-facts.ts";
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
 import {
   describeBacklogs,
   describeDataLoss,
@@ -23,8 +17,14 @@ import {
   formatWhatIfHeadline,
   likelyOutages,
   outageLevelOf,
-} from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+} from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { overloadedIds } from "#src/core/results/loads-report.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatShortList } from "#src/core/util/short-list.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

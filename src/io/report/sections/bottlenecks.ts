@@ -1,15 +1,15 @@
-import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
-import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
 import {
   type BottleneckRow,
   bottleneckRows,
   describeBottlenecks,
   formatSaturationPoint,
-} from "#src/core/metrics/bottleneck-rows.ts";
-import { formatThroughput, limitsOf } from "#src/core/metrics/headline-metrics.ts";
-import { isVendorScaled, saturatingResource } from "#src/core/metrics/text/resource-text.ts";
+} from "#src/analysis/metrics/bottleneck-rows.ts";
+import { formatThroughput, limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { isVendorScaled, saturatingResource } from "#src/analysis/metrics/text/resource-text.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";

@@ -1,5 +1,4 @@
-import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
+import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
 import {
   costHeadline,
   costsByElement,
@@ -9,9 +8,10 @@ import {
   formatBudgetStatus,
   formatCombinedProduct,
   formatCostExclusions,
-} from "#src/core/metrics/cost-text.ts";
-import { formatCostProduct, formatPriceStatus } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
+} from "#src/analysis/metrics/cost-text.ts";
+import { formatCostProduct, formatPriceStatus } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { doubledCostTile } from "#src/analysis/metrics/metric-tile.ts";
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

@@ -1,6 +1,10 @@
-import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
-import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
-import { byDefinition, type DesignComparison, type EstimateGroup } from "#src/core/planning/estimates/estimate-row.ts";
+import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
+import { summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
+import {
+  byDefinition,
+  type DesignComparison,
+  type EstimateGroup,
+} from "#src/analysis/planning/estimates/estimate-row.ts";
 import { type Blocks, heading, table } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 

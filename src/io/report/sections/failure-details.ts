@@ -1,10 +1,10 @@
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
+import { describeConsequence, formatOutageName, outageLevelOf } from "#src/analysis/what-if/format-what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
-import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { describeConsequence, formatOutageName, outageLevelOf } from "#src/core/what-if/format-what-if.ts";
 import { type Blocks, heading, list, strong, text, titledList } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 import { removalList } from "../tables/outage-table.ts";

@@ -1,9 +1,9 @@
+import { listedRisks, membersOf, type RiskEntry, riskSections } from "#src/analysis/risks/listed-risks.ts";
+import { formatRiskCount, openHints } from "#src/analysis/risks/open-risks.ts";
+import { describeNoRisks, riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { listedRisks, membersOf, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
-import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
-import { describeNoRisks, riskListNote } from "#src/core/risks/risk-notes.ts";
 import { formatFix } from "../block-format.ts";
 import { type Blocks, caption, heading, list, type Run, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";

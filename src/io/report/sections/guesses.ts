@@ -1,5 +1,5 @@
-import { verdictNote } from "#src/core/assumptions/guess.ts";
-import { groupGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
+import { verdictNote } from "#src/analysis/assumptions/guess.ts";
+import { groupGuesses, reportGuesses } from "#src/analysis/assumptions/report-guesses.ts";
 import { type Blocks, table, text } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 

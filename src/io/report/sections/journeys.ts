@@ -1,5 +1,5 @@
+import { limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { type Blocks, table, text } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";

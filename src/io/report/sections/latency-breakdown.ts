@@ -1,7 +1,7 @@
+import { latencyJourneys } from "#src/analysis/metrics/rank-journeys.ts";
+import { journeyToFeature } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { latencyJourneys } from "#src/core/metrics/rank-journeys.ts";
-import { journeyToFeature } from "#src/core/metrics/steps/journey-steps.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { descending, excluding, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";

@@ -1,7 +1,7 @@
+import { curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
+import { formatThroughput, peakRateOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
+import { chartedJourneys } from "#src/analysis/metrics/rank-journeys.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { curveOf, latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { formatThroughput, peakRateOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
-import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { unique } from "#src/core/util/collections.ts";

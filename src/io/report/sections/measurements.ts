@@ -1,4 +1,4 @@
-import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
+import { comparisonTable } from "#src/analysis/calibration/format-comparison.ts";
 import { type Blocks, caption, heading, table } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 

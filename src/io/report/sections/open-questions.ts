@@ -1,7 +1,7 @@
+import { checklistOf, checklistTitles } from "#src/analysis/what-if/drill/checklist.ts";
 import { checklistQuestions } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
-import { checklistOf, checklistTitles } from "#src/core/what-if/drill/checklist.ts";
 import { type Blocks, heading, list, table } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

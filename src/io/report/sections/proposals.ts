@@ -1,4 +1,8 @@
-import { type ComparedLoads, type ComparedOption, maxComparedOptions } from "#src/core/comparison/option-comparison.ts";
+import {
+  type ComparedLoads,
+  type ComparedOption,
+  maxComparedOptions,
+} from "#src/analysis/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import {
   type Block,

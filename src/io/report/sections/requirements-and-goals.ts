@@ -1,6 +1,6 @@
+import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
-import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { type Blocks, heading, list, strong, table, text, titledList } from "../document.ts";
 import { fontSizes, textArea } from "../page-layout.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";

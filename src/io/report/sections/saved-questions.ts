@@ -1,7 +1,12 @@
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import {
+  questionOf,
+  questionTitle,
+  reportedQuestions,
+  savedQuestionTitle,
+} from "#src/analysis/what-if/saved-questions.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import { questionOf, questionTitle, reportedQuestions, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 import { answerBlocks, answerTable } from "../tables/answer-tables.ts";

@@ -1,12 +1,12 @@
-import { formatUnits } from "#src/core/component-api/captions.ts";
 import {
   describeScalingPlan,
   describeStep,
   describeStop,
   groupMoves,
   type StepText,
-} from "#src/core/planning/scaling/describe-step.ts";
-import type { ScalingStep, SizeRange } from "#src/core/planning/scaling/scaling-plan.ts";
+} from "#src/analysis/planning/scaling/describe-step.ts";
+import type { ScalingStep, SizeRange } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { descending, joinNonEmpty } from "#src/core/util/collections.ts";
 import { inSentence, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, list, sizedTable, strong, text } from "../document.ts";

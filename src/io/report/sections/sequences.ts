@@ -1,5 +1,5 @@
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import type { SequenceLayout, SequenceOptions } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";

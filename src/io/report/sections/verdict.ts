@@ -1,20 +1,20 @@
-import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
-import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
-import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
+import { describeGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import {
   formatJourneyAvailability,
   formatSloValues,
   sloMetric,
   verdictStatus,
-} from "#src/core/metrics/text/format-verdict.ts";
-import { formatLead, leadSentence } from "#src/core/metrics/text/lead-sentence.ts";
-import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
+} from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
+import { isSinglePoint } from "#src/analysis/risks/listed-risks.ts";
+import { openRisks } from "#src/analysis/risks/open-risks.ts";
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { isSinglePoint } from "#src/core/risks/listed-risks.ts";
-import { openRisks } from "#src/core/risks/open-risks.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

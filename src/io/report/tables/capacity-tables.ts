@@ -1,14 +1,14 @@
-import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { formatSlo, formatSloValues } from "#src/core/metrics/text/format-verdict.ts";
+import { formatSlo, formatSloValues } from "#src/analysis/metrics/text/format-verdict.ts";
 import {
   describeChangeReason,
   describeSloMiss,
   findNonLatencyMisses,
   formatLatencyContributor,
   formatPlannedSlo,
-} from "#src/core/planning/instances/describe-plan.ts";
-import type { InstancePlan, PlannedTarget } from "#src/core/planning/instances/instance-plan.ts";
+} from "#src/analysis/planning/instances/describe-plan.ts";
+import type { InstancePlan, PlannedTarget } from "#src/analysis/planning/instances/instance-plan.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";

@@ -5,14 +5,18 @@ import {
   formatChangeCost,
   formatSeverityChange,
   lostGuaranteesTitle,
-} from "#src/core/comparison/comparison-text.ts";
-import { type FindingDiff, mergeDuplicateChanges, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
+} from "#src/analysis/comparison/comparison-text.ts";
+import {
+  type FindingDiff,
+  mergeDuplicateChanges,
+  summarizeFindingDiff,
+} from "#src/analysis/comparison/finding-diff.ts";
 import type {
   ComparedOption,
   ComparisonCell,
   OptionComparison,
   RiskSummary,
-} from "#src/core/comparison/option-comparison.ts";
+} from "#src/analysis/comparison/option-comparison.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, caption, heading, list, type RichCell, slugify, strong, table, text } from "../document.ts";
 

@@ -1,5 +1,4 @@
-import { journeyName } from "#src/core/design/names.ts";
-import { costsByElement, costsByResource, formatCombinedProduct } from "#src/core/metrics/cost-text.ts";
+import { costsByElement, costsByResource, formatCombinedProduct } from "#src/analysis/metrics/cost-text.ts";
 import {
   costLineTitle,
   costOwnerName,
@@ -7,8 +6,9 @@ import {
   formatPriceStatus,
   journeyCostMetrics,
   priceAssumptions,
-} from "#src/core/metrics/definitions/cost-metrics.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+} from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent, NO_VALUE } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { richCell } from "../document.ts";

@@ -1,12 +1,12 @@
-import type { Design } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import {
   type DisplayMetric,
   formatMetricCompact,
   metricHeading,
   metricTitle,
-} from "#src/core/metrics/definitions/metric-definition.ts";
+} from "#src/analysis/metrics/definitions/metric-definition.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, type TableBlock, table } from "../document.ts";

@@ -1,14 +1,12 @@
-import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { autoscalingMetrics } from "#src/core/metrics/definitions/autoscaling-metrics.ts";
-import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts";
-import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
-import { dataStoreMetrics, managedText } from "#src/core/metrics/definitions/data-store-metrics.ts";
-import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
-import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
-import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/replication-metrics.ts";
-import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
-import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
+import { autoscalingMetrics } from "#src/analysis/metrics/definitions/autoscaling-metrics.ts";
+import { backlogMetrics } from "#src/analysis/metrics/definitions/backlog-metrics.ts";
+import { cacheMetrics } from "#src/analysis/metrics/definitions/cache-metrics.ts";
+import { dataStoreMetrics, managedText } from "#src/analysis/metrics/definitions/data-store-metrics.ts";
+import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/analysis/metrics/definitions/growth-metrics.ts";
+import { recoveryMetrics } from "#src/analysis/metrics/definitions/recovery-metrics.ts";
+import { replicaMetrics, staleReadMetric } from "#src/analysis/metrics/definitions/replication-metrics.ts";
+import { shardingMetrics } from "#src/analysis/metrics/definitions/sharding-metrics.ts";
+import { dataHeadline } from "#src/analysis/metrics/text/data-headline.ts";
 import {
   describeFullRecovery,
   describePartitionBehavior,
@@ -19,7 +17,9 @@ import {
   recoveryStrategyTitles,
   splitBrainDescriptions,
   suggestRecoveryStrategy,
-} from "#src/core/metrics/text/data-text.ts";
+} from "#src/analysis/metrics/text/data-text.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { BacklogReport, DataReport, QuorumReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import type { GrowthReport, RecoveryReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";

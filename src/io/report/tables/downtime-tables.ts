@@ -1,17 +1,17 @@
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
-import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
-import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { formatAmount } from "#src/core/metrics/definitions/metric-definition.ts";
-import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import { importanceMetrics, improvementMetrics } from "#src/analysis/metrics/definitions/importance-metrics.ts";
+import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
+import { formatAmount } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/analysis/metrics/definitions/outage-metrics.ts";
 import {
   availabilityCaveat,
   describeCutSet,
   formatImprovementUnits,
   sortByCostEffectiveness,
-} from "#src/core/metrics/text/availability-text.ts";
-import { formatOutcome } from "#src/core/metrics/text/outcome-text.ts";
+} from "#src/analysis/metrics/text/availability-text.ts";
+import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";

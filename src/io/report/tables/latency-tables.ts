@@ -1,10 +1,10 @@
+import { closedJourneyMetrics } from "#src/analysis/metrics/definitions/closed-journey-metrics.ts";
+import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
+import { metricHeading } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { hopMetrics, latencyTargetMetric } from "#src/analysis/metrics/definitions/path-metrics.ts";
+import { peakBacklogMetrics } from "#src/analysis/metrics/definitions/peak-backlog-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
-import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import { hopMetrics, latencyTargetMetric } from "#src/core/metrics/definitions/path-metrics.ts";
-import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { descending } from "#src/core/util/collections.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { whatIf } from "#src/core/what-if/what-if.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
 
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";

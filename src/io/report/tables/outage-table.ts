@@ -1,9 +1,4 @@
-import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { ascending } from "#src/core/util/collections.ts";
-import { capitalize, formatUtilization } from "#src/core/util/format.ts";
-import { compareImpact } from "#src/core/what-if/drill/rank-outages.ts";
+import { compareImpact } from "#src/analysis/what-if/drill/rank-outages.ts";
 import {
   conclusiveRemovals,
   describeRemoval,
@@ -12,10 +7,15 @@ import {
   formatOutageVerdict,
   formatSlowestP99,
   outageLevelOf,
-} from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { addedHarmPerSecond, isWorse } from "#src/core/what-if/outcome-change.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
+} from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import { addedHarmPerSecond, isWorse } from "#src/analysis/what-if/outcome-change.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
+import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { type Blocks, type RichCell, strong, titledList } from "../document.ts";
 import { dataTable } from "./data-table.ts";
 

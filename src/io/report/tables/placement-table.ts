@@ -1,13 +1,13 @@
-import type { Design, Entity } from "#src/core/design/document.ts";
-import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { stalenessMetrics } from "#src/core/metrics/definitions/staleness-metrics.ts";
+import { stalenessMetrics } from "#src/analysis/metrics/definitions/staleness-metrics.ts";
 import {
   describeDiskLimit,
   explainStaleness,
   formatFilledBy,
   formatGrowth,
   formatStaleness,
-} from "#src/core/metrics/text/entity-text.ts";
+} from "#src/analysis/metrics/text/entity-text.ts";
+import type { Design, Entity } from "#src/core/design/document.ts";
+import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
 import type { DataReport, ReadReport } from "#src/core/results/data-report.ts";
 import type { EntityReport, HolderReport, Staleness, StoreFreshness } from "#src/core/results/entity-report.ts";
 import {

@@ -1,8 +1,8 @@
+import { metricHeading } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { shardMetrics } from "#src/analysis/metrics/definitions/shard-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Blocks } from "../document.ts";

@@ -1,5 +1,5 @@
-import type { DiagramPalette } from "#src/core/appearance/palette.ts";
-import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import type { SequenceLayout } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { baselineAt, svgRect, svgText } from "../svg-text.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
-import { categoryColors, type DiagramPalette, palettes } from "#src/core/appearance/palette.ts";
+import { sketchAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { categoryColors, type DiagramPalette, palettes } from "#src/analysis/appearance/palette.ts";
 import {
   type Participant,
   type SequenceArrow,
@@ -11,7 +11,7 @@ import {
   sequenceFonts,
   sequenceLineHeight,
   type TextBlock,
-} from "#src/core/appearance/sequence/sequence-layout.ts";
+} from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";

@@ -1,10 +1,10 @@
-import { palettes } from "#src/core/appearance/palette.ts";
-import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
-import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
+import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
+import type { SequenceLayout, SequenceOptions } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { expandBox } from "#src/core/design/geometry/box.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { designWithRow } from "#src/core/paths/split-by-service.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../../embedded-design.ts";

@@ -1,5 +1,5 @@
-import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
-import { requiredRates } from "#src/core/compile/requirement-estimates.ts";
+import { peakFactorOf } from "#src/analysis/compile/peak-rates.ts";
+import { requiredRates } from "#src/analysis/compile/requirement-estimates.ts";
 import { setPrices, setRequirements } from "#src/core/design/commands/design-commands.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { priceListNames } from "#src/core/design/prices.ts";

@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { presetForName, presetForNode } from "#src/analysis/inference/names/preset-for-name.ts";
 import { billingSettings } from "#src/core/component-api/billing-settings.ts";
 import { findHosting } from "#src/core/component-api/deployment/hostings.ts";
 import { findMachine, suggestMachine } from "#src/core/component-api/deployment/machines.ts";
@@ -6,7 +7,6 @@ import type { Deployment } from "#src/core/component-api/deployment/resolve-depl
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { ascending, hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange, Warn } from "../parsed-text.ts";

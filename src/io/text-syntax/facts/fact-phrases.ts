@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { billingPhrase, splitBillingMode } from "#src/analysis/inference/names/billing-mode.ts";
+import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { billingPhrase, splitBillingMode } from "#src/core/inference/names/billing-mode.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { amountOf, digits, integer, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts } from "../parsed-text.ts";

@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
-import { meanCallRates } from "#src/core/compile/mean-call-rates.ts";
-import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
+import { meanCallRates } from "#src/analysis/compile/mean-call-rates.ts";
+import { peakFactorOf } from "#src/analysis/compile/peak-rates.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { callBytes } from "#src/core/design/call-bytes.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

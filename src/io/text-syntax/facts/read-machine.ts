@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { hostingsOf } from "#src/core/component-api/deployment/hostings.ts";
 import { findMachine, suggestMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { namesProduct } from "../name-qualifiers.ts";
 import { connector, type Phrase } from "../read-suffixes.ts";
 import { toCount } from "./value-patterns.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";

@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import type { Amounts, ParseWarning, TextRange } from "../parsed-text.ts";
 import { mergeAmounts, readAmounts } from "../read-amounts.ts";

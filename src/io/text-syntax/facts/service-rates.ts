@@ -1,8 +1,8 @@
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { findSingleRates, withMixes } from "#src/analysis/inference/rules/read-write-split.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isClientTraffic, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { findSingleRates, withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { Cursor } from "../cursor.ts";
 import type { Draft } from "../design-draft.ts";

@@ -1,4 +1,4 @@
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { amountOf, digits } from "#src/core/util/amounts/read-number.ts";
 import type { Amounts } from "../parsed-text.ts";
 import { readAmounts, readCountBefore } from "../read-amounts.ts";

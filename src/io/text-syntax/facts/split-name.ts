@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
-import { findKindByName, recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";

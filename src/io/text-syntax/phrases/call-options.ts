@@ -1,6 +1,6 @@
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { payloadSuffixes } from "../facts/fact-phrases.ts";

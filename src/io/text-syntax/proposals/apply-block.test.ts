@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contentOf, modelOf } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { findProposal, newProposalId, saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge, Problem } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
-import { fitRates } from "#src/core/editing/rates/fit-rates.ts";
-import { applyProposal, withoutProposals } from "#src/core/proposals/apply-proposal.ts";
-import { findProposal, newProposalId, saveProposal } from "#src/core/proposals/proposal-commands.ts";
 import { groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
 import { findLoneNames, planParsedEdit } from "../../plan-edit.ts";

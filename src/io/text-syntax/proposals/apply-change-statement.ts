@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
 import { applyEach, type CommandResult } from "#src/core/design/commands/command-result.ts";
 import { setPrices, setRequirements } from "#src/core/design/commands/design-commands.ts";
 import { removeEntity, setEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
@@ -9,8 +11,6 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, Problem, Table } from "#src/core/design/document.ts";
 import { connectionName, nodeName, recordName } from "#src/core/design/names.ts";
-import { changeComponentType } from "#src/core/inference/change-component-type.ts";
-import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { filterKeys, type UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";

@@ -1,10 +1,10 @@
+import type { OptimizationExperiment, SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { capitalize, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
 import { formatCostDelta, formatLatencyChange } from "#src/core/util/precision.ts";
-import type { OptimizationExperiment, SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { optimizations } from "./optimizations.ts";
 
 const verdictLabels = {

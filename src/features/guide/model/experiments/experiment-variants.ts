@@ -1,17 +1,17 @@
-import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { addCache } from "#src/analysis/remedies/add-cache.ts";
+import { addCdn } from "#src/analysis/remedies/add-cdn.ts";
+import { addInstances, instancesFor } from "#src/analysis/remedies/add-instances.ts";
+import { isDatabase } from "#src/analysis/remedies/data-access.ts";
+import { addReplicas, addShards, servesReadsFromReplicas } from "#src/analysis/remedies/database-remedies.ts";
+import { machineSizes, resize } from "#src/analysis/remedies/machine-size.ts";
+import { pinGuesses } from "#src/analysis/remedies/pin-guesses.ts";
+import { isRemedy, type Need, type Offer } from "#src/analysis/remedies/remedy.ts";
+import type { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
+import type { OptimizationId } from "#src/analysis/what-if/optimization-experiment.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { addCache } from "#src/core/remedies/add-cache.ts";
-import { addCdn } from "#src/core/remedies/add-cdn.ts";
-import { addInstances, instancesFor } from "#src/core/remedies/add-instances.ts";
-import { isDatabase } from "#src/core/remedies/data-access.ts";
-import { addReplicas, addShards, servesReadsFromReplicas } from "#src/core/remedies/database-remedies.ts";
-import { machineSizes, resize } from "#src/core/remedies/machine-size.ts";
-import { pinGuesses } from "#src/core/remedies/pin-guesses.ts";
-import { isRemedy, type Need, type Offer } from "#src/core/remedies/remedy.ts";
-import type { RemedyContext } from "#src/core/remedies/remedy-context.ts";
 import { unique } from "#src/core/util/collections.ts";
-import type { OptimizationId } from "#src/core/what-if/optimization-experiment.ts";
 
 interface Subject {
   /** The stored design. The analyzed copy in `context` has auto-sized instance counts, which must not be saved. */

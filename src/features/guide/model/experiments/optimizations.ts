@@ -1,5 +1,5 @@
+import type { OptimizationId } from "#src/analysis/what-if/optimization-experiment.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import type { OptimizationId } from "#src/core/what-if/optimization-experiment.ts";
 
 /** The text and traits of a design change that can reduce the load on a node. */
 interface Optimization {

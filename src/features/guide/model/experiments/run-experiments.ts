@@ -1,22 +1,22 @@
-import { loadsAt } from "#src/core/compile/analyze.ts";
-import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
-import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design, Problem, Table } from "#src/core/design/document.ts";
-import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { RemedyContext } from "#src/core/remedies/remedy-context.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending, findById, indexById, maxBy, maxOf } from "#src/core/util/collections.ts";
-import { type Result, succeed } from "#src/core/util/result.ts";
-import type { Progress } from "#src/core/util/work-budget.ts";
+import { loadsAt } from "#src/analysis/compile/analyze.ts";
+import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
+import type { Catalog, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import {
   type ExperimentMetrics,
   type ExperimentOptions,
   type OptimizationExperiment,
   type OptimizationId,
   optimizationIds,
-} from "#src/core/what-if/optimization-experiment.ts";
-import { evaluateVariant, type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
+} from "#src/analysis/what-if/optimization-experiment.ts";
+import { evaluateVariant, type Variant, variantOrProblems } from "#src/analysis/what-if/variant.ts";
+import type { Design, Problem, Table } from "#src/core/design/document.ts";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { descending, findById, indexById, maxBy, maxOf } from "#src/core/util/collections.ts";
+import { type Result, succeed } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import { type Variants, variantsOf } from "./experiment-variants.ts";
 import { optimizations } from "./optimizations.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { addJourney } from "#src/core/design/commands/journey-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Design } from "#src/core/design/document.ts";

@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { productOfPreset } from "#src/core/appearance/products-of.ts";
+import { productOfPreset } from "#src/analysis/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import { pasteFragment } from "#src/core/design/commands/insert-copies.ts";

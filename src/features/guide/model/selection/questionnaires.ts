@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { messaging, store } from "#src/core/comparison/guarantees/product-facts.ts";
+import { messaging, store } from "#src/analysis/comparison/guarantees/product-facts.ts";
 import { sourceIdSchema, sources } from "../sources.ts";
 import architecture from "./questionnaires/architecture.json" with { type: "json" };
 import balancing from "./questionnaires/balancing.json" with { type: "json" };

@@ -1,4 +1,4 @@
-import { storeNeeds } from "#src/core/comparison/guarantees/store-needs.ts";
+import { storeNeeds } from "#src/analysis/comparison/guarantees/store-needs.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { hasKeys, unique } from "#src/core/util/collections.ts";

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { findOffRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgesFrom, kindOfNode } from "#src/core/design/queries.ts";
-import { findOffRoute } from "#src/core/editing/journeys/whole-route.ts";
 import type { Recording } from "../recording/recording.ts";
 import { designAfter } from "../recording/replay.ts";
 import type { InterviewEvent } from "../round/events.ts";

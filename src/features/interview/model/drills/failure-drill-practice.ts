@@ -1,10 +1,10 @@
+import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureStep } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
-import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 
 /** An outage that the user talks through before seeing the model answer. */
 export interface PracticeQuestion {

@@ -1,6 +1,6 @@
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { once } from "#src/core/util/once.ts";
 import { withJourneyKeywords } from "../questions/journey-keywords.ts";
 import type { Question } from "../questions/question.ts";

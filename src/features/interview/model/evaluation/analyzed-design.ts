@@ -1,8 +1,11 @@
 import { catalog } from "#library/catalog.ts";
-import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { refinedReport, refineMetrics } from "#src/core/analysis/refined-report.ts";
-import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { refinedReport, refineMetrics } from "#src/analysis/report/refined-report.ts";
+import type { Outage } from "#src/analysis/what-if/outage.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
+import { type WhatIf, whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
@@ -10,9 +13,6 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import { definedFields, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
-import type { Outage } from "#src/core/what-if/outage.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
 import type { Effect } from "../questions/question.ts";
 import type { Placement } from "./entities/place-entities.ts";
 import { matchNodes } from "./match-nodes.ts";

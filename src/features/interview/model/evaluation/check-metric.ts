@@ -1,7 +1,7 @@
+import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
-import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";

@@ -1,8 +1,8 @@
+import { getsWritesFrom } from "#src/analysis/inference/entities/follow-writes.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { getsWritesFrom } from "#src/core/inference/entities/follow-writes.ts";
 import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

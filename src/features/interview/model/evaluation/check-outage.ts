@@ -1,13 +1,13 @@
+import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
+import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
+import type { Outage } from "#src/analysis/what-if/outage.ts";
+import type { Consequence, Verdict } from "#src/analysis/what-if/outage-impact-types.ts";
+import { isUnusable } from "#src/analysis/what-if/outcome-change.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
-import { describeOutcome } from "#src/core/metrics/text/outcome-text.ts";
-import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import type { Outage } from "#src/core/what-if/outage.ts";
-import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
-import { isUnusable } from "#src/core/what-if/outcome-change.ts";
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";

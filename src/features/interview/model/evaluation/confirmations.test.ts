@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { findOffRoute, joinRoute, leaveRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { findOffRoute, joinRoute, leaveRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { withSettings } from "#tests/support/interview/interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";

@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
+import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/steps/journey-steps.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";

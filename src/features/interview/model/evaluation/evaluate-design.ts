@@ -1,8 +1,8 @@
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { formatSlo, missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
-import { formatLead } from "#src/core/metrics/text/lead-sentence.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
 import { type AnalyzedDesign, readingOf } from "./analyzed-design.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
+import { isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
+import { formatSlo, missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
+import { openHints, openRisks } from "#src/analysis/risks/open-risks.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
-import { openHints, openRisks } from "#src/core/risks/open-risks.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";

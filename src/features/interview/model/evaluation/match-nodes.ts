@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
+import { replicasPerShardOf } from "#src/analysis/compile/resolve/replica-sets.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";

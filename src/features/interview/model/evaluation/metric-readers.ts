@@ -1,7 +1,7 @@
+import { formatAmount, type MetricUnit } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { formatRateAndLoad } from "#src/analysis/metrics/text/format-verdict.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
-import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { idsOf, indexById, minOf, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";

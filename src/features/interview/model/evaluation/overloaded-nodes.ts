@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatMultiple, formatNumber } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";

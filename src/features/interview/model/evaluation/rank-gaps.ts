@@ -1,7 +1,7 @@
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
+import { significantRisks } from "#src/analysis/risks/open-risks.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { significantRisks } from "#src/core/risks/open-risks.ts";
 import { ascending, findById, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels, type Question } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";

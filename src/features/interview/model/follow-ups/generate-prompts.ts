@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";

@@ -1,4 +1,4 @@
-import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
+import { withExplicitRates } from "#src/analysis/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { withoutImages } from "#src/core/design/images.ts";

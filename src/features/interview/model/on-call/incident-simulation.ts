@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { measuredOutcome } from "#src/core/compile/simulation/measured-outcome.ts";
-import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
-import { seriesPoints } from "#src/core/compile/simulation/simulation-series.ts";
-import { timelineOf } from "#src/core/compile/simulation/simulation-timeline.ts";
+import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
+import { measuredOutcome } from "#src/analysis/compile/simulation/measured-outcome.ts";
+import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
+import { seriesPoints } from "#src/analysis/compile/simulation/simulation-series.ts";
+import { timelineOf } from "#src/analysis/compile/simulation/simulation-timeline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { isTargetedBy } from "#src/core/compile/scenario.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { ascending, idsOf, sumBy } from "#src/core/util/collections.ts";

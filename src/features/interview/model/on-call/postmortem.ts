@@ -1,10 +1,10 @@
-import { isTargetedBy } from "#src/core/compile/scenario.ts";
+import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
+import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { anomalyThreshold, meanOf, onCallMetricDisplays, readMetric } from "./metric-readings.ts";
 import {
   type ExerciseEnding,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";

@@ -1,4 +1,4 @@
-import { compareNames } from "#src/core/inference/names/role-hints.ts";
+import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import type { ModelAnswer } from "./model-answer.ts";
 import type { DataFlow, Question, QuestionEntity, Role, SharedRoleId } from "./question.ts";
 

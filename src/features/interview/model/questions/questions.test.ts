@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
+import { structuralRules } from "#src/analysis/risks/rules/structural-rules.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { loadModelAnswer } from "./load-model-answer.ts";

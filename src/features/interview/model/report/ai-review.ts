@@ -1,5 +1,5 @@
+import { wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
 import { type Blocks, list, table, text, titled } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";

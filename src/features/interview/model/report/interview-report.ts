@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { topFindings } from "#src/analysis/risks/listed-risks.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
-import { topFindings } from "#src/core/risks/listed-risks.ts";
 import { ascending, idsOf, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";

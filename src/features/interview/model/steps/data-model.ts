@@ -1,9 +1,9 @@
+import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Endpoint, Entity, Journey } from "#src/core/design/document.ts";
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { parseEntity } from "#src/core/design/text/parse-entity.ts";
-import { compareNames } from "#src/core/inference/names/role-hints.ts";
 import { excluding, findById } from "#src/core/util/collections.ts";
 import type { Question } from "../questions/question.ts";
 import { entitiesOf, mayMean } from "../questions/question-entities.ts";

@@ -1,3 +1,5 @@
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { defaultWriteFraction } from "#src/analysis/inference/rules/read-write-split.ts";
 import { omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { promptRule } from "#src/core/design/guesses.ts";
@@ -5,8 +7,6 @@ import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { defaultWriteFraction } from "#src/core/inference/rules/read-write-split.ts";
 import { findById, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
+import { topFindings } from "#src/analysis/risks/listed-risks.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
-import { topFindings } from "#src/core/risks/listed-risks.ts";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";

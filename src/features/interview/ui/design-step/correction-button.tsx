@@ -1,10 +1,10 @@
 import { type ReactElement, useState } from "react";
+import { updateCall } from "#src/analysis/editing/journeys/call-commands.ts";
+import { joinRoute, leaveRoute, wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { updateCall } from "#src/core/editing/journeys/call-commands.ts";
-import { joinRoute, leaveRoute, wholeRouteOf } from "#src/core/editing/journeys/whole-route.ts";
-import { routableEdges } from "#src/core/paths/pass-through-path.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";

@@ -1,6 +1,6 @@
+import { setHandledBy } from "#src/analysis/editing/journeys/call-commands.ts";
+import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
-import { formatHandlers, handledByOf } from "#src/core/paths/handled-by.ts";
 import { describeMovedJourneys } from "#src/editor/shared/journeys/moved-journeys.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
+import { joinRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { joinRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { withoutImages } from "#src/core/design/images.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import {

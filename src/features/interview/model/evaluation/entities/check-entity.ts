@@ -1,6 +1,11 @@
+import {
+  carriesWrites,
+  followReplies,
+  followWrites,
+  holdsData,
+} from "#src/analysis/inference/entities/follow-writes.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
-import { carriesWrites, followReplies, followWrites, holdsData } from "#src/core/inference/entities/follow-writes.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { TestOfType } from "../../questions/question.ts";
 import { durableStores, isMemoryEnough } from "../../questions/question-entities.ts";

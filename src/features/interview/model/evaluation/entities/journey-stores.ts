@@ -1,8 +1,8 @@
+import { carriesWrites, followWrites, holdsData, isJob } from "#src/analysis/inference/entities/follow-writes.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isExplicitlyDisplayOnly, isGuessed } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { carriesWrites, followWrites, holdsData, isJob } from "#src/core/inference/entities/follow-writes.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";

@@ -1,15 +1,15 @@
-import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { listedHolders } from "#src/core/design/entities/holders.ts";
-import { entityName, journeyName } from "#src/core/design/names.ts";
-import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
-import { followWrites, holdsData, isFed, isJob } from "#src/core/inference/entities/follow-writes.ts";
+import { followWrites, holdsData, isFed, isJob } from "#src/analysis/inference/entities/follow-writes.ts";
 import {
   type Contents,
   type EntityKeywords,
   guessContents,
   mentions,
-} from "#src/core/inference/entities/guess-contents.ts";
-import { compareNames } from "#src/core/inference/names/role-hints.ts";
+} from "#src/analysis/inference/entities/guess-contents.ts";
+import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { listedHolders } from "#src/core/design/entities/holders.ts";
+import { entityName, journeyName } from "#src/core/design/names.ts";
+import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Question, QuestionEntity, SharedRoleId } from "../../questions/question.ts";

@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
-import { entityCopies } from "#src/core/compile/entities/entity-copies.ts";
-import { entityProblems } from "#src/core/compile/entities/entity-problems.ts";
+import { entityCopies } from "#src/analysis/compile/entities/entity-copies.ts";
+import { entityProblems } from "#src/analysis/compile/entities/entity-problems.ts";
+import { hasPurpose } from "#src/analysis/inference/names/role-hints.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { EntityUse } from "#src/core/design/entities/entity.ts";
 import { withHolders } from "#src/core/design/entities/holders.ts";
 import { withUses } from "#src/core/design/entities/uses.ts";
-import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapJourneys } from "../../questions/map-design.ts";
 import { isMemoryEnough } from "../../questions/question-entities.ts";
 import { isIn, namesOf, nodesOf, quoteJourney } from "../node-queries.ts";

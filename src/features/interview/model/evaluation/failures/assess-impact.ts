@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
+import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
+import { assessEffects } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { asIfFixedNote } from "#src/core/metrics/text/outcome-text.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import { assessEffects } from "#src/core/what-if/what-if.ts";
 import { type Impact, impacts } from "../../questions/curveball-schema.ts";
 import type { Question } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";

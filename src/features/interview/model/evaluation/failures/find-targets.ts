@@ -1,9 +1,9 @@
+import { listOutages } from "#src/analysis/what-if/outage.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { excluding, idsOf } from "#src/core/util/collections.ts";
-import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Curveball } from "../../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";

@@ -1,6 +1,17 @@
 import { catalog } from "#library/catalog.ts";
-import { journeyVisits } from "#src/core/compile/entities/journey-visits.ts";
-import { writePathsOf } from "#src/core/compile/entities/write-paths.ts";
+import { journeyVisits } from "#src/analysis/compile/entities/journey-visits.ts";
+import { writePathsOf } from "#src/analysis/compile/entities/write-paths.ts";
+import { countErrors, describeJourneyImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
+import {
+  describeBacklogs,
+  describeDataLoss,
+  describeFallbacks,
+  describeLoadImpact,
+  sentenceCase,
+} from "#src/analysis/what-if/format-what-if.ts";
+import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
+import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/analysis/what-if/outcome-change.ts";
+import { deployedBase, evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
@@ -9,17 +20,6 @@ import { findById } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
-import { countErrors, describeJourneyImpact } from "#src/core/what-if/describe-journey-impact.ts";
-import {
-  describeBacklogs,
-  describeDataLoss,
-  describeFallbacks,
-  describeLoadImpact,
-  sentenceCase,
-} from "#src/core/what-if/format-what-if.ts";
-import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/core/what-if/outcome-change.ts";
-import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
 import type { Impact } from "../../questions/curveball-schema.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";

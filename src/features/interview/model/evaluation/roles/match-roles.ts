@@ -1,14 +1,14 @@
-import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
-import { journeyName } from "#src/core/design/names.ts";
-import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import {
   areTwins,
   guessNodesForRole,
   guessThirdPartyRole,
   hasPurposeInName,
   statesOtherPurpose,
-} from "#src/core/inference/names/role-hints.ts";
+} from "#src/analysis/inference/names/role-hints.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { excluding, findById, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { Question, Role, SharedRoleId } from "../../questions/question.ts";

@@ -1,9 +1,9 @@
+import { isNamedLike } from "#src/analysis/inference/names/role-hints.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import type { TraitId } from "#src/core/design/traits.ts";
-import { isNamedLike } from "#src/core/inference/names/role-hints.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { SharedRoleId } from "../../questions/question.ts";
 import { categoryOf, isIn, sourcesOf } from "../node-queries.ts";
 

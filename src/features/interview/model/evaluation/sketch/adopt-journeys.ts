@@ -1,3 +1,7 @@
+import { isRoutesOnly } from "#src/analysis/editing/journeys/implied-calls.ts";
+import { keepJourneyCalls } from "#src/analysis/editing/journeys/keep-journey-calls.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { compareNames, isNamedLike } from "#src/analysis/inference/names/role-hints.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -6,10 +10,6 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { callsFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
-import { isRoutesOnly } from "#src/core/editing/journeys/implied-calls.ts";
-import { keepJourneyCalls } from "#src/core/editing/journeys/keep-journey-calls.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { compareNames, isNamedLike } from "#src/core/inference/names/role-hints.ts";
 import { definedFields, indexById, mapValues, unique } from "#src/core/util/collections.ts";
 import { categoryOf } from "../node-queries.ts";
 

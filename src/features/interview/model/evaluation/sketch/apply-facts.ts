@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";

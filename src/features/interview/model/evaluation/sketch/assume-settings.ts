@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { unlimitedRate } from "#src/core/component-api/captions.ts";
 import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { filterKeys, mapValues } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf, isIn } from "../node-queries.ts";

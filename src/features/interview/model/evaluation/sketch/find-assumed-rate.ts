@@ -1,8 +1,8 @@
+import { hasPurpose } from "#src/analysis/inference/names/role-hints.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { AnalyzedDesign, SketchFacts } from "../analyzed-design.ts";
 import type { CheckResult } from "../evaluate-test.ts";

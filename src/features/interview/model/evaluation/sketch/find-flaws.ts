@@ -1,8 +1,8 @@
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { isOwnPrompt, type Question } from "../../questions/question.ts";
 import { namesOf, nodesOf, quoteJourney } from "../node-queries.ts";
 import { fillsAny } from "../roles/shared-roles.ts";

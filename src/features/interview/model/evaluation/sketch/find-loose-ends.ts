@@ -1,10 +1,10 @@
+import { needsTarget } from "#src/analysis/inference/check-traffic.ts";
+import { holdsData, isFed } from "#src/analysis/inference/entities/follow-writes.ts";
+import { hasPurposeInName, isRead, statesOtherPurpose } from "#src/analysis/inference/names/role-hints.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { needsTarget } from "#src/core/inference/check-traffic.ts";
-import { holdsData, isFed } from "#src/core/inference/entities/follow-writes.ts";
-import { hasPurposeInName, isRead, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
-import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { flattenTest } from "../../questions/journey-keywords.ts";

@@ -1,8 +1,8 @@
+import { isFed } from "#src/analysis/inference/entities/follow-writes.ts";
+import { hasPurpose, statesOtherPurpose } from "#src/analysis/inference/names/role-hints.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { isFed } from "#src/core/inference/entities/follow-writes.ts";
-import { hasPurpose, statesOtherPurpose } from "#src/core/inference/names/role-hints.ts";
 import { excluding, idsOf, unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
 import type { Question, SharedRoleId } from "../../questions/question.ts";

@@ -1,14 +1,14 @@
 import { catalog } from "#library/catalog.ts";
-import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
-import { maxRateOf } from "#src/core/compile/link/rate-limits.ts";
+import { isAutoSized, withAutoSizes } from "#src/analysis/compile/auto-size.ts";
+import { offeredUtilizations } from "#src/analysis/compile/auto-size-counts.ts";
+import { maxRateOf } from "#src/analysis/compile/link/rate-limits.ts";
+import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxOf } from "#src/core/util/collections.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import { categoryOf } from "../node-queries.ts";
 import { type AssumedDesign, hasSetting, withAssumed, withValues } from "./assume-settings.ts";

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { followWrites, isJob } from "#src/analysis/inference/entities/follow-writes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { followWrites, isJob } from "#src/core/inference/entities/follow-writes.ts";
 import { ascending, findById, idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { isIn } from "../node-queries.ts";
 import type { Confirmations, JourneyPath } from "../sketch-reading.ts";

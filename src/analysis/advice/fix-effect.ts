@@ -1,0 +1,55 @@
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { incrementalReportAt } from "#src/analysis/report/full-report.ts";
+import { risksMissingFrom } from "#src/analysis/risks/diff-risks.ts";
+import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
+import { openRisks } from "#src/analysis/risks/open-risks.ts";
+import { type Variant, variantOrProblems } from "#src/analysis/what-if/variant.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { Risk } from "#src/core/results/risk.ts";
+import { type Result, succeed } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
+import { describeWorsenedAnswers } from "./questions/worsened-answers.ts";
+
+/** The predicted effect of an edit that hasn't been applied yet. */
+export interface FixEffect extends ReportChange {
+  /** Risks that the edit would remove. Both this list and `introduced` exclude accepted risks. */
+  readonly resolved: readonly Risk[];
+  readonly introduced: readonly Risk[];
+  /** Sentences about the saved questions whose answer gets worse. */
+  readonly warnings: readonly string[];
+}
+
+export interface FixOptions {
+  readonly edit: DesignEdit;
+  readonly load: number;
+  readonly whatIfEffects: readonly ScenarioEffect[];
+}
+
+/** Solves the design with and without the edit, and compares the risks. */
+export function* computeFixEffect(
+  design: Design,
+  catalog: Catalog,
+  { edit, load, whatIfEffects }: FixOptions,
+): Generator<Progress, Result<FixEffect, readonly Problem[]>, undefined> {
+  const base = { design, catalog, whatIfEffects };
+  const edited = variantOrProblems(base, { edits: [edit] }, load);
+  if (!edited.ok) return edited;
+  const original = variantOrProblems(base, {}, load);
+  if (!original.ok) return original;
+  function* reportOf({ analysis }: Variant, done: number): Generator<Progress, AnalysisReport, undefined> {
+    const pending = incrementalReportAt(analysis, catalog, load, { pathsOf: [], isTrial: true });
+    while (!pending.step()) yield { done, total: 2 };
+    return pending.report();
+  }
+  const before = yield* reportOf(original.value, 0);
+  const after = yield* reportOf(edited.value, 1);
+  return succeed({
+    resolved: risksMissingFrom(after.risks, openRisks(before.risks)),
+    introduced: risksMissingFrom(before.risks, openRisks(after.risks)),
+    warnings: yield* describeWorsenedAnswers({ ...base, report: before }, edited.value.design),
+    before,
+    after,
+  });
+}

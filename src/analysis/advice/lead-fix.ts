@@ -1,0 +1,43 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { keepLoad } from "#src/analysis/editing/keep-load.ts";
+import { applyFix } from "#src/analysis/risks/apply-fix.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Command } from "#src/core/design/document.ts";
+import { inSentence } from "#src/core/util/format.ts";
+import { formatCostDelta } from "#src/core/util/precision.ts";
+import type { FixPrice } from "./added-cost.ts";
+
+/** One way to end the problem that the lead sentence names. The fixes of a design are alternatives. */
+export interface LeadFix extends FixPrice {
+  readonly title: string;
+  /** The solved result, without a final period: "60% utilization for API". */
+  readonly outcome: string;
+  /** Sentences about the other changes that it includes, and the problems that it leaves. Can be empty. */
+  readonly note: string;
+  /** Sentences about its drawbacks and assumptions. Can be empty. */
+  readonly tradeOff: string;
+  /** Empty for advice that no edit can express, such as faster code. */
+  readonly edits: readonly DesignEdit[];
+}
+
+/** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */
+export function formatActionCost({ monthlyCost, unpriced = [] }: FixPrice): string {
+  if (monthlyCost === null) return "Not priced";
+  if (Math.abs(monthlyCost) < 0.5) return "No added cost";
+  const exclusion = unpriced.length === 0 ? "" : ` (${formatNameList(unpriced)} not priced)`;
+  return `${monthlyCost > 0 ? "+" : "Saves "}${formatCostDelta(monthlyCost)}/month${exclusion}`;
+}
+
+/** Example: "60% utilization for API, +$70/month". */
+export function describeLeadFix(fix: LeadFix): string {
+  return fix.edits.length === 0 ? fix.outcome : `${fix.outcome}, ${inSentence(formatActionCost(fix))}`;
+}
+
+/** Applies a fix together with the load that it was sized for. */
+export const applyLeadFix: Command<{ readonly fix: LeadFix; readonly load: number }> = (design, { fix, load }) => {
+  let result = keepLoad(design, { load });
+  for (const edit of fix.edits)
+    if (result.ok) result = applyFix(result.value, { fix: { title: fix.title, edit }, kinds: kindDirectory });
+  return result;
+};

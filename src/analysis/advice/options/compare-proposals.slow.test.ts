@@ -1,0 +1,182 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import type { ComparisonCell, OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
+import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design, Scenario } from "#src/core/design/document.ts";
+import { indexById, runToEnd, sumBy } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
+import { type Result, valueOrNull } from "#src/core/util/result.ts";
+import { reviewedDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { answerQuestion } from "../questions/answer-question.ts";
+import { compareProposals } from "./compare-proposals.ts";
+
+const unwrap = <Value>(result: Result<Value, unknown>): Value => required(valueOrNull(result), JSON.stringify(result));
+const compare = (stored: Design, load = 1): OptionComparison => runToEnd(compareProposals(stored, catalog, { load }));
+const textsOf = (cells: readonly ComparisonCell[]) => cells.map(({ text }) => text.replace(/\s/g, " "));
+
+function cellsOf({ rows }: OptionComparison, label: string): readonly ComparisonCell[] {
+  return required(
+    rows.find((row) => row.label === label),
+    label,
+  ).cells;
+}
+
+function openAlone(drawn: Design, load: number) {
+  const design = sizedFor(drawn, load);
+  const analysis = unwrap(prepareAnalysis(design, catalog));
+  return { design, catalog, analysis, whatIfEffects: [], report: fullReportAt(analysis, catalog, load) };
+}
+
+function withSwap(id: string): Design {
+  const design = { ...required(itemById(reviewedDesigns, id), id).open(), scenarios: new Map() };
+  const target = [...design.nodes.values()].find(({ kind }) => kind === "relational-database")?.id ?? "";
+  const proposed = finishEdit(design, unwrap(swapProduct(design, { target, to: "DynamoDB" })));
+  return unwrap(saveProposal(design, { id: "swap", name: "DynamoDB", proposed }));
+}
+
+const dollarsOf = (text: string): number => Number(text.replace(/[$,]/g, ""));
+
+test.each([
+  ["parcel-final", 1],
+  ["parcel-final", 5],
+  ["shop", 0.5],
+  ["shop", 20],
+])("each column of %s at %d× has the numbers of its design alone", (id, load) => {
+  const stored = withSwap(id);
+  const comparison = compare(stored, load);
+  const proposed = applyProposal(stored, required(stored.proposals.get("swap"), "proposal")).design;
+  const [before, after] = [withoutProposals(stored), proposed].map((design, column) => {
+    const report = refinedReport(openAlone(design, load));
+    const tiles = headlineTiles(design, report, null);
+    const shown = comparison.rows.map(({ cells }) => cells[column]);
+    for (const tile of [tiles.throughput, tiles.latency, tiles.availability]) {
+      if (tile.label === "Saturates at") continue;
+      const cell = shown.find((each) => JSON.stringify(each?.metric) === JSON.stringify(tile.metric));
+      const text = tile.label === "Failed requests" ? cellsOf(comparison, tile.label)[column]?.text : cell?.text;
+      expect(text, tile.label).toContain(tile.value);
+    }
+    // The comparison can show more digits of a cost than its tile does.
+    const cost = dollarsOf(cellsOf(comparison, "Monthly cost")[column]?.text ?? "");
+    const exact = report.cost.monthlyTotal ?? 0;
+    expect(Math.abs(cost - exact)).toBeLessThanOrEqual(Math.abs(dollarsOf(tiles.cost.value) - exact));
+    return cost;
+  });
+  const { changes, risks } = required(comparison.options[0], "option");
+  expect(sumBy(changes, ({ monthlyCost }) => monthlyCost ?? 0)).toBeCloseTo(Number(after) - Number(before), 2);
+  // Parcels DB shares no journey with the search index, and doesn't decide the keys of the stream.
+  expect(JSON.stringify(risks)).not.toMatch(/Address index|hot key/i);
+});
+
+const overloaded = `users reads 4k/s -> api -> orders postgres (capacityPerSecond=2000)
+proposal "Add cache" { api -> redis }`;
+
+test("leads with the load that a proposal handles, and shows no latency for an overload", () => {
+  const comparison = compare(sketchFrom(overloaded));
+  const { headline, risks } = required(comparison.options[0], "option");
+  expect(headline.summary).toMatch(/^Add cache handles 4,000\sreq\/s, for \$[\d,]+ (more|less) a month$/);
+  expect(headline.detail).toMatch(/^The current design reaches 2,000\sreq\/s\.$/);
+  expect(cellsOf(comparison, "p99 latency")).toMatchObject([{ text: "Overloaded", status: "bad" }, { status: "good" }]);
+  expect(risks?.resolved.map(({ title }) => title)).toContain("Orders Postgres is overloaded");
+});
+
+test("prices the instances that a change saves elsewhere on a line of their own", () => {
+  const sketch =
+    'users reads 20k/s -> edge cdn (hitRatio=0.1) -> api\nproposal "Cache more" { edge cdn (hitRatio=0.9) }';
+  const [own, indirect] = compare(sketchFrom(sketch)).options[0]?.changes ?? [];
+  expect(own?.text).toMatch(/^Edge CDN: /);
+  expect(indirect?.text).toMatch(/^As a result, API: \d+ → \d+ instances$/);
+  expect(indirect?.monthlyCost).toBeLessThan(0);
+});
+
+test("gives no credit to a proposal that only lowers the traffic", () => {
+  const design = withoutProposals(sketchFrom(overloaded));
+  const journeys = indexById([...design.journeys.values()].map((journey) => ({ ...journey, ratePerSecond: 500 })));
+  const comparison = compare(
+    unwrap(saveProposal(design, { id: "a", name: "Less", proposed: { ...design, journeys } })),
+  );
+  expect(comparison.loadLabel).toBe("At peak load");
+  expect(textsOf(cellsOf(comparison, "Traffic"))).toEqual(["4,000 req/s", "500 req/s"]);
+  expect(comparison.options[0]?.headline.detail).toMatch(/^The traffic differs/);
+  expect(comparison.rows.filter(({ cells }) => cells[1]?.status === "good" || cells[1]?.change)).toEqual([]);
+});
+
+test("quotes each saved question's own answer, or says why it doesn't apply", () => {
+  const sketch = sketchFrom("users reads 500/s -> api -> redis, orders postgres");
+  const question = {
+    type: "failure",
+    effects: [{ type: "errors", target: "redis", amount: 0.5, forMs: 60_000 }],
+  } as const;
+  const scenarios: readonly Scenario[] = [
+    { id: "errors", name: "Errors", effects: [{ ...question.effects[0], target: "api" }] },
+    { id: "cache", name: "Cache errors", effects: question.effects },
+    { id: "growth", name: "Growth", question: { type: "growth", multiple: 2 } },
+  ];
+  const design = { ...sketch, scenarios: indexById(scenarios) };
+  const proposed = finishEdit(design, unwrap(removeItems(design, { ids: ["redis"] })));
+  const comparison = compare(unwrap(saveProposal(design, { id: "a", name: "No cache", proposed })));
+  const effects = scenarios[0]?.effects ?? [];
+  const { rows } = unwrap(runToEnd(answerQuestion(openAlone(design, 1), { type: "failure", effects })));
+  const failed = rows.find(({ label }) => label === "Failed requests")?.whatIf.text;
+  expect(cellsOf(comparison, "Errors")[0]).toMatchObject({ text: `${failed} fail`, status: "bad" });
+  expect(cellsOf(comparison, "Cache errors")[1]).toMatchObject({
+    text: "Doesn't apply",
+    note: "Its target is removed",
+  });
+  expect(textsOf(cellsOf(comparison, "Growth"))).toEqual(["Handles it", "Handles it"]);
+});
+
+const bookings = `fans 2000/s -> api gateway -> booking service -> bookings db (capacityPerSecond=1000)
+booking service -> payment service -> stripe
+promoters 50/s -> admin api -> bookings db`;
+
+test("a kept swap lists its lost guarantees, and a risk that remains only once", () => {
+  const design = sketchFrom(bookings);
+  const proposed = finishEdit(design, unwrap(swapProduct(design, { target: "bookings-db", to: "DynamoDB" })));
+  const comparison = compare(unwrap(saveProposal(design, { id: "a", name: "DynamoDB", proposed })));
+  const { headline, lostGuarantees, risks, changes } = required(comparison.options[0], "option");
+  expect(lostGuarantees.map(({ title }) => title)).toContain("SQL joins");
+  expect(headline.detail).toMatch(/Bookings DB loses unrestricted transactions, SQL joins/);
+  expect(changes[0]?.text).toMatch(/now uses DynamoDB$/);
+  const title = expect.stringMatching(/^Bookings DB outage/);
+  expect(risks?.changed).toMatchObject([{ title, previousSeverity: "high", severity: "medium" }]);
+  expect(JSON.stringify([risks?.resolved, risks?.added])).not.toContain("Bookings DB outage");
+
+  const { latency } = headlineTiles(proposed, refinedReport(openAlone(proposed, 1)), null);
+  const first = comparison.rows.find(({ label }) => label === "p99 latency");
+  expect(first).toMatchObject({ isSecondary: false, cells: [{}, { metric: latency.metric }] });
+});
+
+test("a replaced store loses guarantees, but a resized or cached one doesn't", () => {
+  const design = sketchFrom("users reads 1k/s -> api -> postgres");
+  const proposed = sketchFrom("users reads 1k/s -> api -> dynamodb");
+  const [replaced] = compare(unwrap(saveProposal(design, { id: "a", name: "A", proposed }))).options;
+  expect(replaced?.headline.detail).toMatch(/Postgre\w+ loses .*SQL joins/);
+  const [cached] = compare(sketchFrom(overloaded.replace("api -> redis", "api -> redis\norders postgres x2"))).options;
+  expect(cached?.lostGuarantees).toEqual([]);
+  expect(cached?.changes.map(({ text }) => text)).toContain("API to Orders Postgres: now called only on cache miss");
+});
+
+test("a swap doesn't resolve a database that services still share", () => {
+  const design = sketchFrom("users writes 100/s -> gateway -> order service, cart service -> orders db");
+  expect(openAlone(design, 1).report.risks.map(({ rule }) => rule)).toContain("structure.shared-database");
+  const proposed = finishEdit(design, unwrap(swapProduct(design, { target: "orders-db", to: "DynamoDB" })));
+  const [option] = compare(unwrap(saveProposal(design, { id: "a", name: "A", proposed }))).options;
+  expect(JSON.stringify(option?.risks?.resolved)).not.toContain("share");
+});
+
+test("names the peak, the overloaded components, and what every cost excludes", () => {
+  const comparison = compare(sketchFrom(`${bookings}\nproposal "Grow" { admin api x3 }`), 2);
+  expect(comparison.notes.join(" ")).toMatch(/The peak load is 2,050\sreq.*The costs exclude .*Stripe/);
+  expect(cellsOf(comparison, "Overloaded components")[0]?.note).toContain("Bookings DB");
+});

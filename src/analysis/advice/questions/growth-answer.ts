@@ -1,0 +1,90 @@
+import { catalog } from "#library/catalog.ts";
+import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
+import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
+import { describeScalingPlan, describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
+import type { PlanMetrics, ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
+import type { AnswerMark, AnswerRow, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import { formatCount, formatMultiple, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
+
+/** Words a finished scaling plan as an answer. Its steps build on each other, so they're a list instead of fixes. */
+export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
+  const { steps, metrics, load } = plan;
+  const texts = steps.map((step) => describeStep(step, plan));
+  const stop = describeStop(plan);
+  const isOverBudget = texts.some(({ overBudget }) => overBudget !== null);
+  const missesSlo = steps.some(({ change }) => change.type === "review-slo");
+  const [summary = ""] = describeScalingPlan(plan).split(/\.(?: |$)/);
+  const limit = plan.stop && "node" in plan.stop.bottleneck ? plan.stop.bottleneck.node : null;
+  const design = steps.at(-1)?.design;
+  const warning = missesSlo
+    ? "but no scaling change meets every SLO."
+    : isOverBudget
+      ? "which exceeds the budget."
+      : "";
+  const caveat = design && limit ? `because ${nodeName(design, limit)} can't scale further.` : warning;
+  const items = texts.map(({ loadRange, title, cost }) => ({
+    text: `${loadRange}: ${title}${cost ? ` (${cost})` : ""}`,
+  }));
+  return {
+    question: { type: "growth", multiple: load },
+    outcome: stop ? "bad" : caveat !== "" || metrics === undefined ? "warning" : "good",
+    result: `${summary}${caveat === "" ? "." : ","}`,
+    reason: caveat,
+    rows: metrics ? rowsOf(metrics) : [],
+    marks: marksOf(plan),
+    fixes: [],
+    lists: [{ title: "Steps", items: [...items, ...(stop ? [{ text: `${stop.title}. ${stop.reason}` }] : [])] }],
+    notes: plan.notes.map(({ title, text }) => `${title}: ${text}`),
+  };
+}
+
+const rounded = (value: number): number => roundToDigits(value, estimateDigits);
+
+function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"]>): readonly AnswerRow[] {
+  const overloadsOf = ({ nodes }: PlanMetrics): number => nodes.filter(isOverloaded).length;
+  const row = (label: string, format: (metrics: PlanMetrics) => string, showsOverload = false): AnswerRow => ({
+    label,
+    now: { text: format(today) },
+    whatIf: { text: format(unchanged), ...(showsOverload && overloadsOf(unchanged) > 0 && { change: "worse" }) },
+    withFixes: { text: format(planned) },
+  });
+  return [
+    row("Peak load", ({ ratePerSecond }) => formatRateOf(ratePerSecond)),
+    row("Overloaded components", (metrics) => formatCount(overloadsOf(metrics)), true),
+    row("p99 latency", (metrics) => (overloadsOf(metrics) > 0 ? "Overloaded" : formatLatency(metrics.p99Ms)), true),
+    row("Monthly cost", (metrics) => formatPlannedCost(metrics)),
+  ];
+}
+
+/** Marks each component that needs more than instances with the load of its first change. */
+function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
+  const moves = steps.flatMap(({ change }) => change.moves);
+  return (metrics?.unchanged.nodes ?? []).map((row): AnswerMark => {
+    const { id: node, demandUtilization: utilization } = row;
+    const mark = { node, utilization };
+    if (stop !== null && "node" in stop.bottleneck && stop.bottleneck.node === node)
+      return { ...mark, role: "cause", label: `Limit at ${formatMultiple(stop.load)}` };
+    const load = moves.find((move) => move.node === node)?.neededAtLoad;
+    if (load !== undefined)
+      return { ...mark, role: "cause", label: load > 1 ? `Act before ${formatMultiple(load)}` : "Change now" };
+    const drawn = steps.at(-1)?.design.nodes.get(node);
+    const kind = catalog.get(drawn?.kind ?? "");
+    if (!isOverloaded(row) && !isThrottled(row))
+      return { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
+    if (kind?.role === "external") return { ...mark, role: "affected", label: "Confirm limit" };
+    const isResized = steps.some(({ sizes }) => sizes.some((size) => size.node === node));
+    return (drawn && kind && isAutoSized(drawn, kind)) || (!isResized && stop === null)
+      ? {
+          node,
+          utilization: itemById(metrics?.planned.nodes ?? [], node)?.demandUtilization ?? null,
+          role: null,
+          label: "Auto-sized",
+        }
+      : { ...mark, role: "affected", label: "Scale out" };
+  });
+}

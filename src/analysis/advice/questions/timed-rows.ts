@@ -1,0 +1,146 @@
+import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
+import { formatShare, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { formatDurationMs, NO_VALUE } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { ratioOrZero } from "#src/core/util/numbers.ts";
+import { formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
+import { count, duration } from "./estimate-text.ts";
+
+export interface FixedResult extends TimedResult {
+  /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */
+  readonly price?: string;
+}
+
+export const failedShareOf = ({ after }: OutcomeChange): number => sharesOf(after).failed;
+
+/** Whether a notable share of requests fails without the question's effects. */
+export const alreadyFails = ({ before }: OutcomeChange): boolean => sharesOf(before).failed >= minErrorRate;
+
+/** Counts all failed requests in the question's period. `failedRequests` excludes the normal error rate. */
+export function failedCountOf(journey: TimedJourney, side: keyof OutcomeChange = "after"): number {
+  if (!alreadyFails(journey)) return side === "after" ? journey.failedRequests : 0;
+  return Math.round(journey.requests * ratioOrZero(journey[side].failedPerSecond, offeredRateOf(journey[side])));
+}
+
+export function totalFailed({ journeys }: TimedImpact, side?: keyof OutcomeChange): number {
+  return sumBy(journeys, (each) => failedCountOf(each, side));
+}
+
+/** A p99 that grows by more than this factor is marked as worse. */
+const worseP99Factor = 1.5;
+
+/** The p99 covers only successes, so it can even fall if this share of requests fails. */
+const tailShare = 0.01;
+
+const failsTail = (journey: TimedJourney): boolean => journey.failedRequests > 1 && failedShareOf(journey) > tailShare;
+
+/** Whether a backlog grows even without the question. The timeline drops the requests in it that have timed out. */
+function isGrowing({ growing, normal }: TimedResult): boolean {
+  if (growing.length > 0) return true;
+  return normal.loads().some(isOverloaded) && normal.report().nodes.some((node) => node.backlogGrowthPerSecond > 0);
+}
+
+/** Returns the journey whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
+export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): TimedJourney | undefined {
+  const growthOf = ({ id, p99Ms, failedRequests }: TimedJourney): number => {
+    const beforeMs = itemById(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
+    return (p99Ms ?? 1e9 * (1 + failedRequests)) / beforeMs;
+  };
+  const used = journeys.filter(({ requests }) => requests > 0);
+  const grown = maxBy(used, growthOf);
+  if (grown && growthOf(grown) > (used.some(failsTail) ? worseP99Factor : 1.001)) return grown;
+  const failing = used.filter(({ failedRequests }) => failedRequests > 1);
+  return maxBy(failing, failedShareOf) ?? maxBy(used, ({ p99Ms }) => p99Ms ?? 0);
+}
+
+/** @param showsCounts true if the lead quotes the outage table, whose percentages a mean would seem to contradict */
+export function timedRows(
+  state: SolvedState,
+  result: TimedResult,
+  showsCounts: boolean,
+  fixed?: FixedResult,
+): readonly AnswerRow[] {
+  const row = (
+    label: string,
+    now: string,
+    cellOf: (impact: TimedImpact, of: FixedResult) => readonly [string, isBad: boolean],
+  ): AnswerRow => {
+    const [text, isBad] = cellOf(result.impact, result);
+    const whatIf: AnswerCell = { text, ...(isBad && text !== now && { change: "worse" }) };
+    return { label, now: { text: now }, whatIf, ...(fixed && { withFixes: { text: cellOf(fixed.impact, fixed)[0] } }) };
+  };
+  const countCell = (amount: number): readonly [string, boolean] => [count(amount), amount > 0];
+  const rowIfAny = (label: string, key: "slowRequests" | "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
+    result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => countCell(impact[key]))] : [];
+  const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
+  const usualFailures = before ? replaceLatency(before, "p99", state.report) : null;
+  const latency = before && {
+    ...row(
+      "p99 latency",
+      before.latencyMs.p99 === null
+        ? "Overloaded"
+        : (usualFailures ?? formatLatency(before.latencyMs.p99, before.targets)),
+      ({ journeys }) => {
+        const after = itemById(journeys, before.id);
+        const { p99Ms = null, isDown } = after ?? {};
+        if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
+        const text = formatLatency(p99Ms, before.targets);
+        const failsAsUsual = after && usualFailures !== null && failedShareOf(after) > tailShare;
+        if (failsAsUsual) return [formatWorstShare(after.after), failsTail(after)];
+        // If the slowest requests fail, the p99 of the others would read as an improvement.
+        const isLower = p99Ms < (before.latencyMs.p99 ?? 0);
+        if (after && failsTail(after))
+          return [isLower ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
+        const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
+        const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
+        return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
+      },
+    ),
+    subject: journeyName(state.design, before.id),
+  };
+  const shareRow = (label: string, key: "failed" | "slow"): AnswerRow => {
+    const now = sharesOf(result.impact.before)[key];
+    // Less than one request in the whole period is none.
+    const format = (share: number): string => formatShare(share * result.impact.requests < 1 ? 0 : share);
+    return row(label, format(now), ({ after, failedRequests }) => {
+      const share = sharesOf(after)[key];
+      return [format(share), key === "failed" ? failedRequests > 1 : share > now + minErrorRate];
+    });
+  };
+  const [usualCount] = countCell(totalFailed(result.impact, "before"));
+  const outcomeRows = showsCounts
+    ? [
+        row("Failed requests", usualCount, (impact) => countCell(totalFailed(impact))),
+        ...rowIfAny("Slow requests", "slowRequests"),
+      ]
+    : [
+        shareRow("Failed requests", "failed"),
+        ...(result.impact.slowRequests > 0 ? [shareRow("Slow requests", "slow")] : []),
+      ];
+  return [
+    ...(latency === undefined ? [] : [latency]),
+    ...outcomeRows,
+    row("Peak backlog", isGrowing(result) ? "Growing" : "0", ({ peakBacklog }, of) =>
+      peakBacklog === 0 && isGrowing(of) ? ["Growing", false] : countCell(peakBacklog),
+    ),
+    ...rowIfAny("Lost messages", "lostMessages"),
+    ...rowIfAny("Dead-lettered messages", "deadLetters"),
+    row("Recovery after it ends", NO_VALUE, (impact, { normal }) => {
+      const { recoveryMs } = impact;
+      if (recoveryMs === null) return ["Never", true];
+      if (alreadyFails(impact) && normal.loads().some(isOverloaded)) return ["Still overloaded", true];
+      return recoveryMs < 1000 ? ["Immediate", false] : [duration(recoveryMs), true];
+    }),
+    row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]),
+    ...(fixed?.price ? [row("Cost of fixes", NO_VALUE, (_, { price = NO_VALUE }) => [price, false])] : []),
+  ];
+}

@@ -1,0 +1,136 @@
+import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
+import { slowRecoveryRuleId } from "#src/analysis/metrics/slow-recoveries.ts";
+import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { withoutScheduledJobs } from "#src/analysis/metrics/worst-journey.ts";
+import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
+import { refinedReport } from "#src/analysis/report/refined-report.ts";
+import { isMarginalRate } from "#src/analysis/risks/evaluation/user-impact.ts";
+import { isOverload, openRisks } from "#src/analysis/risks/open-risks.ts";
+import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import type { VariantBudget } from "#src/analysis/what-if/variant.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
+import {
+  actionBudget,
+  actionOf,
+  bestCorrections,
+  isCloserToPassing,
+  type Step,
+  type TopAction,
+  tryProposal,
+} from "./action-steps.ts";
+import { helpsEveryRisk, rulesToRecheck } from "./assess-fix.ts";
+import { describeBenefit } from "./describe-benefit.ts";
+import { leadFixes } from "./lead-fixes.ts";
+import {
+  adviceForListedRisk,
+  adviceForSevereRisk,
+  type ManualAction,
+  manualActions,
+  rateLimitAction,
+} from "./manual-action.ts";
+import { improvements, topicOf } from "./proposals.ts";
+
+const maxActions = 3;
+
+/**
+ * Returns up to three actions in the order to do them: first those that make a failing design pass, then a rate limit
+ * that's nearly reached, then fixes in the order of the risk list. Each edit is checked by solving the changed design.
+ *
+ * @param shown the report that the reader sees, which a short simulation may have refined
+ */
+export function topActions(state: SolvedState, shown: AnalysisReport = refinedReport(state)): readonly TopAction[] {
+  const budget = actionBudget(state);
+  const actions: TopAction[] = [];
+  const topics = new Set<string>();
+  let current = { state, shown };
+  let isStuck = false;
+  const addManual = (action: ManualAction | null): void => {
+    if (action === null || actions.length === maxActions || actions.some(({ title }) => title === action.title)) return;
+    actions.push({ ...action, monthlyCost: null, edits: [] });
+  };
+  while (actions.length < maxActions) {
+    const isFailing = !passesAsRead(current.shown.verdict) && !isStuck;
+    if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
+    if (actions.length === maxActions) break;
+    const lead = isFailing && actions.length === 0 ? leadStep(state, shown, budget) : null;
+    const step = isFailing
+      ? (lead ?? bestCorrections(current.state, current.shown, budget, 1)[0] ?? null)
+      : firstImprovement(current.state, current.shown, budget, topics);
+    if (step === null && isFailing) {
+      if (actions.length > 0 && budget.isExhausted) break;
+      manualActions(current.state, current.shown).forEach(addManual);
+      isStuck = true;
+    } else if (step === null) {
+      if (current.shown.verdict.overloaded) break;
+      addManual(adviceForSevereRisk(current.shown.risks, new Set(actions.flatMap(({ riskKeys }) => riskKeys))));
+      break;
+    } else {
+      const { proposal, variant } = step;
+      actions.push(actionOf(current.state, current.shown, step));
+      if (budget.isExhausted || actions.length === maxActions) break;
+      topics.add(proposal.topic);
+      // Risks cost much more than metrics, and only the next action needs all of them.
+      const { design, analysis } = variant;
+      const report = withCheckedRisks(analysis, state.catalog, step.complete());
+      const next = { ...state, design, analysis, report };
+      current = { state: next, shown: refinedReport(next, step.refined()) };
+    }
+  }
+  if (actions.length === 0) addManual(adviceForListedRisk(withoutRareJobs(state.design, shown).risks));
+  return actions;
+}
+
+/** An overload gets the same first fix in every view. */
+function leadStep(state: SolvedState, shown: AnalysisReport, budget: VariantBudget): Step | null {
+  const [fix] = shown.verdict.overloaded ? leadFixes(state, shown) : [];
+  const edit = fix?.edits[0];
+  const step = edit && tryProposal(state, { ...fix, topic: topicOf(edit, "utilization"), risks: [] }, budget);
+  if (!step) return null;
+  const left = overloadedComponents(step.variant.report());
+  const risks = openRisks(shown.risks).filter(
+    (risk) => isOverload(risk) && !left.includes(ownerId(risk.nodes[0] ?? "")),
+  );
+  return { ...step, proposal: { ...step.proposal, risks } };
+}
+
+/** Drops the advice for components that only a rare scheduled job uses, unless its risk is severe. */
+function withoutRareJobs(design: Design, report: AnalysisReport): AnalysisReport {
+  const { journeys, risks, outages } = report;
+  const total = sumBy(journeys, ({ offeredPerSecond }) => offeredPerSecond);
+  const main = withoutScheduledJobs(
+    journeys,
+    (job) => !job.meetsTargets || !isMarginalRate(job.offeredPerSecond, total),
+  );
+  const usedBy = (some: typeof journeys): readonly string[] => some.flatMap(({ id }) => [...reachedBy(design, id)]);
+  const minor = new Set(excluding(usedBy(excluding(journeys, main)), usedBy(main)));
+  return {
+    ...report,
+    risks: risks.filter(
+      ({ nodes, severity }) => ["critical", "high"].includes(severity) || !nodes.some((id) => minor.has(id)),
+    ),
+    outages: { ...outages, improvements: outages.improvements.filter(({ node }) => !minor.has(node)) },
+  };
+}
+
+function firstImprovement(
+  state: SolvedState,
+  shown: AnalysisReport,
+  budget: VariantBudget,
+  usedTopics: ReadonlySet<string>,
+): Step | null {
+  for (const proposal of improvements(state.design, withoutRareJobs(state.design, shown))) {
+    const step = usedTopics.has(proposal.topic) ? null : tryProposal(state, proposal, budget);
+    if (step === null || isCloserToPassing(state.report, step.variant.report())) continue;
+    // A slow recovery can miss the RTO, which is one of the limits.
+    const rules = rulesToRecheck(proposal.risks).add(slowRecoveryRuleId);
+    const after = withCheckedRisks(step.variant.analysis, state.catalog, step.complete(), rules);
+    const change = { before: state.report, after };
+    if (!helpsEveryRisk(state.design, proposal.risks, change)) continue;
+    if (describeBenefit(step.variant.design, proposal.risks, change) !== "") return step;
+  }
+  return null;
+}

@@ -1,0 +1,90 @@
+import { drawnReaders } from "#src/analysis/compile/resolve/replica-topology.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { getOrCreate, mapValues, totalsBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+
+/** Facts for a card that depend on the rest of the design. */
+export interface DesignFacts {
+  /** The number of journeys that start at the component. */
+  readonly journeyCount: number;
+  /** "msg" for a broker, or for a component that only brokers call. */
+  readonly rateNoun: "req" | "msg";
+  /** The component's end of a replication connection, if it has one. */
+  readonly replicationRole: "primary" | "replica" | null;
+  /** Drawn replica instances that take the place of standbys. */
+  readonly drawnReaders: number;
+  /** The zones that the component, its primary, its region, or the design sets. */
+  readonly zoneCount: number | null;
+}
+
+const defaultFacts: DesignFacts = {
+  journeyCount: 0,
+  rateNoun: "req",
+  replicationRole: null,
+  drawnReaders: 0,
+  zoneCount: null,
+};
+const internedFacts = new Map<string, DesignFacts>();
+
+/** Equal facts are the same object, so an edit doesn't recompute the cards that it doesn't affect. */
+export function designFactsOf(design: Design, catalog: Catalog, id: string): DesignFacts {
+  return collectDesignFacts(design, catalog).get(id) ?? defaultFacts;
+}
+
+const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> => {
+  const { nodes, edges, journeys } = design;
+  const roleOf = (id: string) => kindOfNode({ nodes }, catalog, id)?.role;
+  const journeyCounts = totalsBy([...journeys.values()], ({ source }) => source);
+  const hasOnlyBrokerCallers = new Map<string, boolean>();
+  const replicationRoles = new Map<string, "primary" | "replica">();
+  const zonesOfPrimary = new Map<string, unknown>();
+  for (const edge of edges.values()) {
+    const { source, target, drawnOnly } = edge;
+    if (drawnOnly === true) continue;
+    hasOnlyBrokerCallers.set(target, roleOf(source) === "broker" && hasOnlyBrokerCallers.get(target) !== false);
+    if (edgeSettingsOf(edge).mode !== "replication" && roleOf(target) !== "replica") continue;
+    zonesOfPrimary.set(target, nodes.get(source)?.settings?.["zones"]);
+    replicationRoles.set(source, "primary");
+    if (!replicationRoles.has(target)) replicationRoles.set(target, "replica");
+  }
+  const factsOf = (node: DesignNode): DesignFacts => {
+    const { id, settings } = node;
+    const isConsumer = roleOf(id) === "server" && hasOnlyBrokerCallers.get(id) === true;
+    const facts: DesignFacts = {
+      journeyCount: journeyCounts.get(id) ?? 0,
+      rateNoun: isConsumer || roleOf(id) === "broker" ? "msg" : "req",
+      replicationRole: replicationRoles.get(id) ?? null,
+      drawnReaders: drawnReaders(design, catalog, id),
+      zoneCount: zoneCountOf(design, node, settings?.["zones"] ?? zonesOfPrimary.get(id)),
+    };
+    const key = Object.values(facts).join();
+    return getOrCreate(internedFacts, key, () => facts);
+  };
+  return mapValues(nodes, factsOf);
+});
+
+/** Facts for a card that only the full report has. */
+export interface ReportFacts {
+  readonly hitRatio?: number;
+  readonly shards?: readonly ShardReport[];
+}
+
+export function reportFactsOf(report: HeadlineReport, id: string): ReportFacts | undefined {
+  return collectReportFacts(report).get(id);
+}
+
+const collectReportFacts = memoize(({ nodes, data }: HeadlineReport): ReadonlyMap<string, ReportFacts> => {
+  const facts = new Map<string, ReportFacts>();
+  for (const { id, cache } of nodes) if (cache !== undefined) facts.set(id, { hitRatio: cache.hitRatio });
+  for (const { perShard } of data.sharding) {
+    for (const id of new Set(perShard.map(({ node }) => node)))
+      facts.set(id, { ...facts.get(id), shards: perShard.filter(({ node }) => node === id) });
+  }
+  return facts;
+});

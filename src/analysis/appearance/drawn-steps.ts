@@ -1,0 +1,111 @@
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { mapRecords, omit, withField } from "#src/core/design/commands/command-result.ts";
+import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
+import type { Annotation, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
+import { appendTo, ascending, nonEmpty, unique } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { type DrawnStep, numberedSteps } from "./numbered-steps.ts";
+
+type Edges = Design["edges"];
+
+const listSteps = memoize((edges: Edges): readonly DrawnStep[] => {
+  const byNumber = new Map<number, string[]>();
+  for (const { id, steps } of edges.values()) for (const number of unique(steps ?? [])) appendTo(byNumber, number, id);
+  return Array.from(byNumber, ([number, ids]) => ({ number, edges: ids })).sort(ascending(({ number }) => number));
+});
+
+const listMarkers = memoize(
+  (edges: Edges): ReadonlyMap<string, string> =>
+    new Map([...edges.values()].flatMap(({ id, steps }) => (steps?.length ? [[id, steps.join(", ")] as const] : []))),
+);
+
+/** Returns the diagram's steps in order. Their numbers can have gaps. */
+export function drawnSteps(design: Design, catalog: Catalog): readonly DrawnStep[] {
+  return listSteps(withStoredSteps(design, catalog).edges);
+}
+
+/** Returns the text of each connection's step marker, such as "2" or "2, 5". */
+export function edgeStepNumbers(design: Design, catalog: Catalog): ReadonlyMap<string, string> {
+  return listMarkers(withStoredSteps(design, catalog).edges);
+}
+
+export function hasStepNumbers(design: Design, catalog: Catalog): boolean {
+  return edgeStepNumbers(design, catalog).size > 0;
+}
+
+export function isSameStep(first: DrawnStep, second: DrawnStep | undefined): boolean {
+  return first.number === second?.number && sameJson(first.edges.toSorted(), second.edges.toSorted());
+}
+
+/** Returns true if the diagram has exactly these numbers. */
+export function showsSteps(design: Design, catalog: Catalog, steps: readonly DrawnStep[]): boolean {
+  const drawn = drawnSteps(design, catalog);
+  return drawn.length > 0 && drawn.length === steps.length && drawn.every((step, at) => isSameStep(step, steps[at]));
+}
+
+export function withEdgeSteps(edge: DesignEdge, numbers: readonly number[]): DesignEdge {
+  const steps = unique(numbers).sort((first, second) => first - second);
+  return sameJson(steps, edge.steps ?? []) ? edge : withField(edge, "steps", nonEmpty(steps));
+}
+
+/** Replaces all step numbers. */
+export function withSteps(design: Design, steps: readonly DrawnStep[]): Design {
+  const numbers = new Map<string, number[]>();
+  for (const { number, edges } of steps) for (const id of edges) appendTo(numbers, id, number);
+  return {
+    ...design,
+    edges: mapRecords(design.edges, (edge) => withEdgeSteps(edge, numbers.get(edge.id) ?? [])),
+    journeys: mapRecords(design.journeys, (journey) => (journey.numbered ? omit(journey, "numbered") : journey)),
+  };
+}
+
+/** Sets the journey that titles the step legends, in every view. */
+export function withLegendJourney(design: Design, journeyId: string | undefined): Design {
+  const update = (item: Annotation): Annotation =>
+    item.shows === "steps" && item.of !== journeyId ? withField(item, "of", journeyId) : item;
+  const { annotations, views, shown } = design;
+  return {
+    ...design,
+    annotations: mapRecords(annotations, update),
+    views: mapRecords(views, (view) =>
+      view.annotations?.some(({ shows }) => shows) ? { ...view, annotations: view.annotations.map(update) } : view,
+    ),
+    ...(shown && { shown: { ...shown, main: withLegendJourney(shown.main, journeyId) } }),
+  };
+}
+
+export function numberedJourneyOf({ journeys }: Design): Journey | undefined {
+  return [...journeys.values()].find(({ numbered }) => numbered);
+}
+
+/**
+ * Moves the numbers of a journey that a file marks as `numbered` to its connections, where no guess can change them.
+ * A design with an error has no steps, so it keeps the mark until the error is fixed.
+ */
+export const withStoredSteps = memoize((design: Design, catalog: Catalog): Design => {
+  const journey = numberedJourneyOf(design);
+  const steps = journey === undefined ? [] : numberedSteps(design, catalog, journey.id);
+  if (journey === undefined || steps.length === 0) return design;
+  const numbered = withSteps(design, steps);
+  const siblings = journeysFrom(numbered, journey.source);
+  if (!siblings.every((each) => isPlaceholder(design, each))) return withLegendJourney(numbered, journey.id);
+  return siblings.reduce(
+    (remaining, { id }) => valueOrNull(removeJourney(remaining, { id })) ?? remaining,
+    withLegendJourney(numbered, undefined),
+  );
+});
+
+const placeholderFields = new Set(["id", "name", "source", "operation", "ratePerSecond", "guessed", "traits"]);
+
+/** Earlier releases added journeys with a rate of 0 to number a sketch. One that the author has used since stays. */
+function isPlaceholder({ views, endpoints, scenarios }: Design, journey: Journey): boolean {
+  const effects = [...scenarios.values()].flatMap((scenario) => scenario.effects ?? []);
+  const isUsed = [...views.values(), ...endpoints.values(), ...effects].some((item) => item.journey === journey.id);
+  const isBare = Object.keys(journey).every((key) => placeholderFields.has(key));
+  const hasDefaultName = /: (?:read|write)s$/.test(journey.name ?? "");
+  return journey.ratePerSecond === 0 && isGuessed(journey, "operation") && isBare && hasDefaultName && !isUsed;
+}

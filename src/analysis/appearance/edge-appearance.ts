@@ -1,0 +1,151 @@
+import { weightFractionOf } from "#src/analysis/assumptions/connection-guess.ts";
+import { conditionLabels, formatBatch, formatCalls } from "#src/analysis/assumptions/guessed-traffic.ts";
+import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
+import type { LiveNode, LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
+import { formatConditionOverrides } from "#src/analysis/metrics/text/format-condition.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { touchesShape } from "#src/core/design/style/shapes.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { indexById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+
+/** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
+export type EdgeState = "normal" | "journey" | "over" | "down";
+
+export interface EdgeAppearance {
+  readonly strokeStyle: StrokeStyle;
+  readonly state: EdgeState;
+  /** The chip text, such as "on cache miss" or "timeout 200 ms". Empty if there's nothing to show. */
+  readonly label: string;
+}
+
+/** The drawing order from back to front, so that a trunk shows its most important connection. */
+export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
+
+/** The fields of a connection's report that affect its appearance. They don't change with the load. */
+export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
+
+type KindOf = (id: string) => ComponentKind | undefined;
+
+export function edgeAppearance(
+  design: Design,
+  edge: DesignEdge,
+  kindOf: KindOf,
+  report: EdgeRouting | undefined,
+  target: NodeHeadline | undefined,
+): EdgeAppearance {
+  return {
+    strokeStyle: touchesShape(design, edge) ? "solid" : strokeStyleOf(edge, report),
+    state: edge.drawnOnly === true ? "normal" : stateOfEdgesInto(target),
+    label:
+      edge.drawnOnly === true
+        ? (edge.name ?? "")
+        : edgeLabelOf(design, routedEdgeOf(design, edge).edge, kindOf, report),
+  };
+}
+
+export function strokeStyleOf(edge: DesignEdge, report: Pick<EdgeReport, "mode"> | undefined): StrokeStyle {
+  if (edge.drawnOnly === true) return "dotted";
+  const mode = report?.mode ?? edgeSettingsOf(edge).mode ?? "synchronous";
+  return mode === "replication" ? "double" : mode === "asynchronous" ? "dashed" : "solid";
+}
+
+export function stateOfEdgesInto(target: NodeHeadline | undefined): EdgeState {
+  if (target === undefined) return "normal";
+  if (target.availability === 0) return "down";
+  return isOverloaded(target) ? "over" : "normal";
+}
+
+export function liveStateOfEdgesInto(target: LiveNode): EdgeState {
+  if (target.isDown) return "down";
+  return target.state === "overloaded" ? "over" : "normal";
+}
+
+/** A simulated hit ratio within this distance of the analyzed one is sampling noise. */
+const hitRatioTolerance = 0.1;
+
+/**
+ * Returns the hit ratio of the cache that a connection depends on, if a failure has changed it. Otherwise, returns null.
+ * It's rounded to 5%, so that the label doesn't flicker.
+ */
+export function disturbedHitRatio(report: EdgeRouting | undefined, live: LiveState | null): number | null {
+  if (report?.hitRatio === undefined) return null;
+  const simulated = live?.nodes.get(report.condition.split(" of ")[1] ?? "")?.hitRatio ?? null;
+  if (simulated === null) return report.hitRatio === 0 ? 0 : null;
+  const isDisturbed = simulated === 0 || Math.abs(simulated - report.hitRatio) > hitRatioTolerance;
+  return isDisturbed ? Math.round(simulated * 20) / 20 : null;
+}
+
+/** Replaces "on cache miss" in a label with the current rate, such as "100% misses". Null leaves the label as it is. */
+export function withHitRatio(label: string, hitRatio: number | null): string {
+  if (hitRatio === null) return label;
+  return label
+    .replace("on cache miss", `${formatPercent(1 - hitRatio)} misses`)
+    .replace("on cache hit", `${formatPercent(hitRatio)} hits`);
+}
+
+/** `edge` must come from `routedEdgeOf`. */
+export function edgeLabelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeRouting | undefined): string {
+  const settings = edgeSettingsOf(edge);
+  const name = edge.name ?? "";
+  const labels: string[] = [];
+  if (report !== undefined)
+    labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
+  if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
+  else if (typeof settings.calls === "number" && settings.calls !== 1) labels.push(formatCalls(design, settings.calls));
+  if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
+  if (settings.endsLoop === true) labels.push("ends loop");
+  if ((settings.callsPerTrip ?? 1) > 1) labels.push(`${settings.callsPerTrip} per trip`);
+  if ((settings.concurrentCalls ?? 1) > 1) labels.push(`${settings.concurrentCalls} in parallel`);
+  if (typeof settings.work === "number" && settings.work !== 1) labels.push(`${formatNumber(settings.work)}× work`);
+  if (settings.transaction === true) labels.push("transaction");
+  if (settings.optional === true) labels.push("optional");
+  if (settings.quorum !== undefined) labels.push(`quorum ${settings.quorum}`);
+  if (settings.timeoutMs !== undefined) labels.push(`timeout ${formatDurationMs(settings.timeoutMs)}`);
+  if (settings.retries !== undefined && settings.retries > 0)
+    labels.push(formatQuantity(settings.retries, "retry", "retries"));
+  if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
+  if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
+  return joinNonEmpty([name, ...labels.filter((label) => !isPartOfName(name, label))], ", ");
+}
+
+/** A name such as "search 3%" already says "3% of requests". */
+function isPartOfName(name: string, label: string): boolean {
+  return ` ${name.toLowerCase().replaceAll(", ", " ")} `.includes(` ${label.replace(/ of requests$/, "")} `);
+}
+
+function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting): string {
+  const [condition = "", cacheId] = report.condition.split(" of ");
+  const cache = nodes.get(cacheId ?? "");
+  // A proxy without a cache forwards every request, so a miss label would be misleading.
+  if (cache !== undefined && kindOf(cache.id)?.hitRatio(cache.settings ?? {}) === 0) return "";
+  return condition === "always" ? "" : (conditionLabels[condition] ?? "");
+}
+
+/** Labels a guess that the user has confirmed, so that the connection still shows which requests use it. */
+function confirmedLabel(design: Design, edge: DesignEdge): string {
+  const { condition, calls = 1, weight = 1 } = edge.settings ?? {};
+  const isOnceForAll = isPlainRecord(calls) ? [...design.journeys.keys()].every((id) => calls[id] === 1) : calls === 1;
+  if (!isOnceForAll) return formatCalls(design, calls);
+  if (Number(weight) > 0 && Number(weight) < 1) return formatCalls(design, weightFractionOf(design, edge));
+  if (weight !== 1) return `weight ${formatNumber(Number(weight))}`;
+  return condition === "always" ? "every request" : "";
+}
+
+/** Indexes node and edge reports by ID for lookups during rendering. */
+export function indexReports(report: Pick<HeadlineReport, "nodes" | "edges"> | null): {
+  readonly nodes: ReadonlyMap<string, NodeHeadline>;
+  readonly edges: ReadonlyMap<string, EdgeReport>;
+} {
+  return {
+    nodes: indexById(withReplicaLoads(report?.nodes ?? [])),
+    edges: new Map(report?.edges.map((edge) => [edge.id, edge])),
+  };
+}

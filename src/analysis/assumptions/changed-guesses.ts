@@ -1,0 +1,69 @@
+import { journeysByNode } from "#src/analysis/inference/check-traffic.ts";
+import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import { guessedValues } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { connectionName } from "#src/core/design/names.ts";
+import { once } from "#src/core/util/once.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { componentGuesses } from "./component-guesses.ts";
+import { formatGuessedTraffic, guessedTraffic } from "./guessed-traffic.ts";
+import { rateGuesses } from "./rate-guesses.ts";
+
+/**
+ * Returns a sentence for each guess that an edit changed on an item that it didn't touch and that already had traffic.
+ * If a connection's new label caused them, that connection's guess comes first.
+ * @param edited the design after the edit, with its earlier guesses
+ * @param after the design with its updated guesses
+ */
+export function describeChangedGuesses(before: Design, edited: Design, after: Design): readonly string[] {
+  if (after === edited) return [];
+  const traffic = once(() => journeysByNode(before));
+  const isUntouched = (table: "nodes" | "edges" | "journeys", id: string): boolean =>
+    before[table].has(id) && sameJson(before[table].get(id), edited[table].get(id));
+  const oldRates = rateGuesses(edited);
+  const rates = rateGuesses(after).filter(
+    ({ record, label }) =>
+      isUntouched("journeys", record) && oldRates.some((old) => old.record === record && old.label !== label),
+  );
+  const components = [...after.nodes.values()].flatMap((node) => {
+    const old = edited.nodes.get(node.id);
+    if (old === undefined || old === node || !isUntouched("nodes", node.id) || !traffic().has(node.id)) return [];
+    const labels = componentGuesses(edited, old).map(({ label }) => label);
+    return componentGuesses(after, node).filter(({ label }) => !labels.includes(label));
+  });
+  const changedGuess = (edge: DesignEdge): { subject: string; label: string } | [] => {
+    const old = edited.edges.get(edge.id);
+    if (old === undefined || old === edge) return [];
+    // A route that the user just set replaces that journey's guesses.
+    const journeys = (traffic().get(edge.source) ?? []).filter(
+      ({ id, route }) => route || !edited.journeys.get(id)?.route,
+    );
+    if (journeys.every((journey) => sameJson(effectOn(old, journey), effectOn(edge, journey)))) return [];
+    const label = formatGuessedTraffic(after, guessedTraffic(after, edge, undefined)) || "every request";
+    return { subject: connectionName(after, edge), label };
+  };
+  const edges = [...after.edges.values()];
+  const connections = edges.filter(({ id }) => isUntouched("edges", id)).flatMap(changedGuess);
+  const elsewhere = [...rates, ...connections, ...components];
+  if (elsewhere.length === 0) return [];
+  const relabeled = edges.filter(({ id, name }) => before.edges.has(id) && before.edges.get(id)?.name !== name);
+  return [...relabeled.flatMap(changedGuess), ...elsewhere].map(
+    ({ subject, label }) => `The guess for ${subject} is now “${label}”.`,
+  );
+}
+
+/** Returns the guessed values that decide how many of a journey's requests use a connection. */
+function effectOn(edge: DesignEdge, { id, operation = "read" }: Journey): JsonValue {
+  const {
+    calls = 1,
+    condition = "always",
+    weight = 1,
+    batch = 1,
+    mode = null,
+    drawnOnly = false,
+  } = guessedValues(edge);
+  // A remainder only keeps the router's explicit percentages as they are.
+  const count = edge.guessed?.["calls"] === "remainder" ? 1 : isPlainRecord(calls) ? Number(calls[id] ?? 0) : calls;
+  if (count === 0 || condition === (operation === "read" ? "write" : "read")) return null;
+  return [count, condition === "miss" && operation === "read", weight, batch, mode, drawnOnly];
+}

@@ -1,0 +1,67 @@
+import { catalog } from "#library/catalog.ts";
+import { resolveWithoutRoutes } from "#src/analysis/compile/journey-calls.ts";
+import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { omit, put, withField } from "#src/core/design/commands/command-result.ts";
+import { removeOutdatedTitles } from "#src/core/design/commands/remove-outdated-titles.ts";
+import { renameDefaultJourneys } from "#src/core/design/commands/rename-default-journeys.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { isCacheCondition } from "#src/core/design/queries.ts";
+import { mapListedCalls } from "#src/core/design/route.ts";
+import { nonEmpty } from "#src/core/util/collections.ts";
+import { fitRates } from "../rates/fit-rates.ts";
+import { clearReplacedRates } from "./clear-unread.ts";
+import { confirmRedrawnFlow } from "./confirm-flow.ts";
+import { withEarlierRoutes } from "./earlier-routes.ts";
+import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
+
+/** Updates everything that a design derives from the user's values after an edit. */
+export function finishEdit(before: Design, drawn: Design): Design {
+  return fitRates(updateTraffic(before, drawn));
+}
+
+/** Updates the guesses. If connections changed, also repairs the conditions and calls that relied on them. */
+function updateTraffic(before: Design, drawn: Design): Design {
+  const renamed = removeOutdatedTitles(before, renameDefaultJourneys(before, drawn));
+  // Text decides for itself which of its rates are unread.
+  const rated = before.text === drawn.text ? clearReplacedRates(before, renamed) : renamed;
+  const edited = confirmRedrawnFlow(before, rated);
+  const isKept = ({ id, source, target, drawnOnly }: DesignEdge): boolean => {
+    const edge = edited.edges.get(id);
+    return edge?.source === source && edge.target === target && edge.drawnOnly === drawnOnly;
+  };
+  const isCut = ![...before.edges.values()].every(isKept);
+  const inferred = withEarlierRoutes(before, edited, updateGuesses(before, edited));
+  if (!isCut && edited.edges.size === before.edges.size) return inferred;
+  let design = isCut ? withoutLostConditions(before, inferred) : inferred;
+  for (const id of design.journeys.keys()) {
+    design = withReconnectedPaths(before, design, id);
+    if (isCut) design = withoutDeadEnds(before, design, id);
+  }
+  return design === inferred ? design : updateGuesses(inferred, design);
+}
+
+/** Clears the hit and miss conditions whose cache is gone, so that they neither fail nor move to an unrelated cache. */
+function withoutLostConditions(before: Design, after: Design): Design {
+  const cacheOf = (design: Design, id: string): string | null | undefined =>
+    resolveWithoutRoutes(design, catalog)?.resolved.edges.find(({ edge }) => edge.id === id)?.of;
+  let { edges } = after;
+  for (const edge of after.edges.values()) {
+    const { condition, ...settings } = edge.settings ?? {};
+    if (!isCacheCondition(condition) || edge.guessed?.["condition"] !== undefined) continue;
+    const [old, current] = [cacheOf(before, edge.id), cacheOf(after, edge.id)];
+    if (old == null || current === undefined) continue;
+    if (current === null || (!("of" in settings) && !after.nodes.has(old) && before.nodes.has(current)))
+      edges = put(edges, withField(edge, "settings", nonEmpty(settings)));
+  }
+  return mapListedCalls(edges === after.edges ? after : { ...after, edges }, ({ caller, calls }) => {
+    const hasCache = (): boolean =>
+      routableEdges(after, caller).some(
+        ({ edge, source, cache }) =>
+          source.kind.role === "cache" || (cache !== null && calls.some((call) => call.edge === edge.id)),
+      );
+    return calls.map((call) =>
+      isCacheCondition(call.condition) && !hasCache() ? omit(omit(call, "of"), "condition") : call,
+    );
+  });
+}

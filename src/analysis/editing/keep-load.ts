@@ -1,0 +1,49 @@
+import { journeyHasTraffic, journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import type { Command, Design, Journey } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+
+/** Makes a multiple of the peak load the new peak load. A guessed read and write mix stays a guess. */
+export const keepLoad: Command<{ readonly load: number }> = (design, { load }) => {
+  if (load === 1) return succeed(design);
+  const { dailyActiveUsers, recordsPerDay } = design.requirements;
+  // The preview's storage grows with the load, and the capacity estimate must agree with the new rates.
+  const requirements = {
+    ...design.requirements,
+    ...(dailyActiveUsers && { dailyActiveUsers: Math.ceil(roundToDigits(dailyActiveUsers * load, 10)) }),
+    ...(recordsPerDay && { recordsPerDay: roundToDigits(recordsPerDay * load, 10) }),
+  };
+  const journeys = mapRecords(design.journeys, (journey) => atLoad(design, journey, load));
+  const edges = mapRecords(design.edges, (edge) => {
+    const rate = edge.settings?.["ratePerSecond"];
+    if (typeof rate !== "number") return edge;
+    return { ...edge, settings: { ...edge.settings, ratePerSecond: rateAtLoad(rate, load) } };
+  });
+  return succeed({ ...design, requirements, journeys, edges });
+};
+
+/** The rates show up in the text. Five digits are readable, and still add up to the total that the user entered. */
+function rateAtLoad(rate: number, load: number): number {
+  return rate * load < 1e4 ? roundToDigits(rate * load, 5) : Math.round(rate * load);
+}
+
+function atLoad(design: Design, journey: Journey, load: number): Journey {
+  if (!journeyHasTraffic(design, journey)) return journey;
+  if (journey.users !== undefined)
+    return { ...journey, users: clamp(Math.round(journey.users * load), 1, limits.users) };
+  const scale = (rate: number): number => rateAtLoad(rate, load);
+  const { quota, serviceRates } = journey;
+  const range = journey.ranges?.ratePerSecond;
+  return {
+    ...journey,
+    ratePerSecond: scale(journeyRatePerSecond(design, journey)),
+    ...(serviceRates && {
+      serviceRates: Object.fromEntries(Object.entries(serviceRates).map(([id, rate]) => [id, scale(rate)])),
+    }),
+    // More load means more users, so the same percentage exceeds a per-user quota.
+    ...(quota && { quota: { ...quota, users: clamp(Math.round(quota.users * load), 1, limits.quotaCount) } }),
+    ...(range && { ranges: { ratePerSecond: [scale(range[0]), scale(range[1])] } }),
+  };
+}

@@ -1,0 +1,90 @@
+import { catalog } from "#library/catalog.ts";
+import { resolveWithoutRoutes } from "#src/analysis/compile/journey-calls.ts";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { JourneyData } from "#src/analysis/compile/resolve/journey-data.ts";
+import type { Handler } from "#src/analysis/paths/handled-by.ts";
+import { routeThrough } from "#src/analysis/paths/route-through.ts";
+import { rowSharesOf } from "#src/analysis/paths/split-by-service.ts";
+import { setRateOf } from "#src/analysis/paths/traffic-split.ts";
+import { put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { addJourney, copyJourneySettings } from "#src/core/design/commands/journey-commands.ts";
+import type { Command, Design, Journey } from "#src/core/design/document.ts";
+import { nextId, parseRowId } from "#src/core/design/ids.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { journeyName, namesIn, unusedName } from "#src/core/design/names.ts";
+import { definedFields, filterKeys, nonEmpty } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+
+/** Returns the ID that a row has after `rowToJourney`. A journey keeps its own. */
+export function journeyIdAfter(design: Design, id: string): string {
+  return parseRowId(id).serviceId === null ? id : nextId(design, journeyName(design, id).replace(":", ""));
+}
+
+/** Makes a row an ordinary journey with the same traffic and SLOs. It does nothing to a journey. */
+export const rowToJourney: Command<{ readonly id: string }> = (design, { id }) => {
+  const { journeyId, serviceId } = parseRowId(id);
+  const parent = design.journeys.get(journeyId);
+  if (parent === undefined) return rejectUnknownId("journeys", journeyId);
+  if (serviceId === null) return succeed(design);
+  const [service, share] = [...rowSharesOf(design, parent)].find(([each]) => each.id === serviceId) ?? [];
+  if (service === undefined || share === undefined) return rejectUnknownId("journeys", id);
+  const total = journeyRatePerSecond(design, parent);
+  const ratePerSecond = setRateOf(parent, service) ?? roundToDigits(share * total, 10);
+  const { ranges: _, ...rest } = withServiceRate(parent, service, 0);
+  const remaining = { ...rest, ratePerSecond: roundToDigits(Math.max(0, total - ratePerSecond), 12) };
+  const { source, operation, arrivals, latencyTargets, availabilityTarget, consistency, priority, route } = parent;
+  const uses = usesOfRow(design, parent, service);
+  const inherited = { operation, arrivals, latencyTargets, availabilityTarget, consistency, priority, route, uses };
+  const journey = { id: journeyIdAfter(design, id), source, ratePerSecond, ...definedFields(inherited) };
+  const reduced = { ...design, journeys: put(design.journeys, remaining) };
+  return addServiceJourney(reduced, { journey, name: journeyName(design, id), service, similar: parent });
+};
+
+/** Omits the entities that only the journey's other services can reach. */
+function usesOfRow(design: Design, journey: Journey, service: Handler): Journey["uses"] {
+  const graph = journey.uses && resolveWithoutRoutes(design, catalog)?.resolved;
+  const node = graph?.nodeById.get(service.id);
+  if (graph === undefined || node === undefined) return journey.uses;
+  const data = new JourneyData(graph, journey);
+  const reached = data.usesBehind(node);
+  const elsewhere = data.uses.filter((use) => use.holders.size > 0 && !reached.includes(use));
+  const uses = journey.uses?.filter((use) => elsewhere.every(({ entity }) => entity.id !== use.entity));
+  return uses?.length === 0 ? undefined : uses;
+}
+
+/** Lets a command that edits a journey take a row too, by making it a journey first. */
+export function onRow<Args extends { readonly journeyId: string }>(command: Command<Args>): Command<Args> {
+  return (design, args) => {
+    const changed = rowToJourney(design, { id: args.journeyId });
+    return changed.ok
+      ? command(changed.value, { ...args, journeyId: journeyIdAfter(design, args.journeyId) })
+      : changed;
+  };
+}
+
+interface ServiceJourney {
+  readonly journey: Journey;
+  readonly name: string;
+  readonly service: Handler;
+  /** The new journey gets this one's values of the settings that vary by journey. */
+  readonly similar: Journey | undefined;
+}
+
+/** Adds a journey whose route leads to one service. */
+export const addServiceJourney: Command<ServiceJourney> = (design, { journey, name, service, similar }) => {
+  const { id, source } = journey;
+  const unused = unusedName(name.slice(0, limits.labelLength - 4), namesIn(design.journeys));
+  const added = addJourney(design, { journey: { ...journey, name: unused, ...(similar?.guessed && { guessed: {} }) } });
+  if (!added.ok) return added;
+  const copied = copyJourneySettings(added.value, (each) => (each === id && similar ? similar.id : each));
+  return routeThrough(copied, { journeyId: id, fromId: source, toId: service.id, includesStart: true });
+};
+
+/** Sets the rate of one service, or makes it a guess again if the rate is null. */
+export function withServiceRate(journey: Journey, service: Handler, rate: number | null): Journey {
+  const { serviceRates = {}, ...rest } = journey;
+  const others = filterKeys(serviceRates, (id) => !service.copyIds.includes(id));
+  const rates = nonEmpty(rate === null ? others : { ...others, [service.id]: rate });
+  return rates === undefined ? rest : { ...rest, serviceRates: rates };
+}

@@ -1,0 +1,330 @@
+import { hasSteadyState, isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
+import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { isThrottled } from "#src/core/results/loads-report.ts";
+import type {
+  Coverage,
+  FailingTimeout,
+  LoadLimit,
+  Overload,
+  SloResult,
+  Verdict,
+} from "#src/core/results/verdict-report.ts";
+import { passesAsRead } from "#src/core/results/verdict-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import {
+  formatAvailability,
+  formatDurationMs,
+  formatMoney,
+  formatMultiple,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+  formatRoughDuration,
+} from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
+import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
+import {
+  failsBelowLimit,
+  formatLoadMultiple,
+  formatThroughput,
+  isLimitPending,
+  isRaisedByScaling,
+  limitsOf,
+  maxLoadOf,
+  peakRateOf,
+  unlimitedUpTo,
+} from "../headline-metrics.ts";
+import { describeOutcome, formatOutcome, formatShare } from "./outcome-text.ts";
+import { saturatingResource } from "./resource-text.ts";
+
+/** Returns the measured quantity: "p99 latency", "availability", or "monthly cost". */
+export function sloMetric(slo: SloResult): string {
+  if (slo.type === "latency") return `p${formatNumber(slo.percentile, { digits: 15 })} latency`;
+  return slo.type === "availability" ? "availability" : "monthly cost";
+}
+
+/** Whether a latency SLO is missed only because failed requests count as too slow. */
+export function isMissedByErrors(slo: SloResult): slo is SloResult & { readonly errorRate: number } {
+  return slo.type === "latency" && slo.errorRate !== undefined;
+}
+
+/** Formats an SLO and its result, with enough digits to compare them. Availability counts only outages. */
+export function formatSloValues(result: SloResult): { readonly target: string; readonly actual: string } {
+  if (result.type === "availability" && result.outcome !== undefined)
+    return { target: formatPercent(result.target), actual: formatOutcome(result.outcome) };
+  const slo = result.type === "availability" ? { ...result, actual: result.outagesOnly ?? result.actual } : result;
+  const format = { latency: formatDurationMs, availability: formatPercent, budget: formatMoney }[slo.type];
+  let digits = 3;
+  while (!slo.met && digits < 9 && format(slo.actual, { digits }) === format(slo.target, { digits })) digits++;
+  const target = format(slo.target, { digits });
+  if (!isEvaluated(slo)) return { target, actual: "not evaluated" };
+  if (isMissedByErrors(slo)) return { target, actual: `${formatShare(slo.errorRate)} fail` };
+  if (slo.actual === null) return { target, actual: slo.met ? "no traffic" : "unbounded" };
+  if (slo.type === "latency") return { target, actual: formatLatency(slo.actual, [{ ms: slo.target }]) };
+  if (slo.type === "budget") return { target, actual: formatMoney(slo.actual, { digits, ...slo }) };
+  const isDistinct = formatAvailability(slo.actual) !== formatAvailability(slo.target);
+  return { target, actual: isDistinct ? formatAvailability(slo.actual) : format(slo.actual, { digits }) };
+}
+
+/** Example: "p99 latency of Checkout is 310 ms (SLO: 200 ms)". */
+export function formatSlo(design: Design, slo: SloResult): string {
+  const { target, actual } = formatSloValues(slo);
+  if (slo.type === "budget") return `${sloMetric(slo)} is ${actual} (budget: ${target})`;
+  const subject = `${sloMetric(slo)} of ${journeyName(design, slo.journey)}`;
+  if (isMissedByErrors(slo)) return `${subject} misses its SLO because ${formatShare(slo.errorRate)} of requests fail`;
+  if (slo.type === "availability" && slo.outcome !== undefined)
+    return `${subject} misses its SLO because ${describeOutcome(slo.outcome)}`;
+  return `${subject} is ${actual} (SLO: ${target})`;
+}
+
+/** Formats a journey's availability, which counts only outages, with enough digits to compare it with its SLO. */
+export function formatJourneyAvailability(
+  { slos }: Verdict,
+  { id: journey, availability: actual }: Pick<JourneyHeadline, "id" | "availability">,
+): string {
+  const target = slos.find((slo) => slo.type === "availability" && slo.journey === journey)?.target;
+  if (target === undefined) return formatAvailability(actual);
+  return formatSloValues({ type: "availability", journey, target, actual, met: actual >= target }).actual;
+}
+
+/** Returns the fraction of the allowed latency, downtime, or cost that the design uses. Above 1, the SLO is missed. */
+export function sloUsage({ type, target, actual }: SloResult): number {
+  if (actual === null) return Number.POSITIVE_INFINITY;
+  return type === "availability" ? (1 - actual) / (1 - target) : actual / target;
+}
+
+export function sortWorstFirst(slos: readonly SloResult[]): readonly SloResult[] {
+  // `|| 0` handles two unbounded results, whose difference is NaN.
+  return slos.toSorted((a, b) => sloUsage(b) - sloUsage(a) || 0);
+}
+
+/** Returns the missed SLOs, worst first. */
+export function missedSlos({ slos }: Verdict): readonly SloResult[] {
+  return sortWorstFirst(slos.filter((slo) => !slo.met && isEvaluated(slo)));
+}
+
+/** Returns the ID of the overloaded dependency that a consumer waits for. */
+function limitOfConsumer(node: NodeHeadline | undefined): string | undefined {
+  return node?.backlog && node.backlog.growthPerSecond > 0 ? (node.blockedBy ?? node.backlog.limitedBy) : undefined;
+}
+
+/** Returns the missed SLO that matters more than the overloads, because they cause no miss and depend on defaults. */
+export function sloBeforeOverloads(design: Design, report: HeadlineReport): SloResult | undefined {
+  const { verdict } = report;
+  const isSecondary = (overload: Overload): boolean =>
+    journeysMissingSlos(verdict, overload).length === 0 && hasDefaultLimit(design, report, overload.node);
+  return verdict.overloads?.every(isSecondary) ? missedSlos(verdict)[0] : undefined;
+}
+
+/** Returns the IDs of the journeys that miss an SLO because of an overload. */
+export function journeysMissingSlos({ slos }: Verdict, overload: Overload): readonly string[] {
+  const missed = slos.filter((slo) => isMissedBecauseOf(overload, slo));
+  return overload.journeys.filter((id) => missed.some((slo) => slo.type !== "budget" && slo.journey === id));
+}
+
+/** Whether the requests that an overload fails or slows are enough to miss an SLO that outages alone don't miss. */
+export function isMissedBecauseOf({ journeys }: Overload, slo: SloResult): boolean {
+  if (slo.met || !isEvaluated(slo) || slo.type === "budget" || !journeys.includes(slo.journey)) return false;
+  return slo.type === "latency" ? slo.actual === null : slo.outcome !== undefined;
+}
+
+/** Whether the component that's about to collapse has a capacity that is only a default or a guess. */
+function isCollapseAssumed(design: Design, report: HeadlineReport): boolean {
+  const { collapse } = report.verdict;
+  return collapse !== undefined && hasAssumedLimit(design, report, collapse.node);
+}
+
+/** Only an SLO or a budget can be passed. Without one, a healthy design gets no "Pass" label or check mark. */
+export function passingStatus({ slos }: Verdict): "met" | "info" {
+  return slos.length > 0 ? "met" : "info";
+}
+
+/**
+ * Rates the verdict for display. Only "met" earns a check mark. A future collapse at an assumed capacity is
+ * a reason to check that capacity, so it's "near".
+ */
+export function verdictStatus(design: Design, report: HeadlineReport): "met" | "near" | "missed" | "info" {
+  const { verdict, loadLimit, load, nodes } = report;
+  if (passesAsRead(verdict)) {
+    if (verdict.coverage.isPartial || verdict.unread) return "info";
+    const status = passingStatus(verdict);
+    return nodes.some(isThrottled) || (status === "info" && (loadLimit?.load ?? load) < load) ? "near" : status;
+  }
+  if (verdict.unboundedLoopEdge !== undefined || verdict.overloaded) return "missed";
+  if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "near" : "missed";
+  return verdict.failing === undefined && missedSlos(verdict).length === 0 ? "info" : "missed";
+}
+
+/** Example: "covers 1 of 6 components". */
+export function formatCoverage({ reached, total }: Coverage): string {
+  return total === 0 ? "covers no components" : `covers ${reached} of ${formatQuantity(total, "component")}`;
+}
+
+/** Returns a sentence that names the components without traffic, or null if the analysis covers the design. */
+export function describePartialCoverage(design: Design, { coverage }: Verdict): string | null {
+  if (!coverage.isPartial) return null;
+  const names = nodeNames(design, coverage.unreached);
+  return `The analysis ${formatCoverage(coverage)}${names.length === 0 ? "" : `: no traffic reaches ${formatNameList(names)}`}.`;
+}
+
+const limitNames = { quota: "quota", estimate: "estimated limit", configured: "rate limit" } as const;
+
+export function formatExceededLimit(
+  design: Design,
+  { id, rateLimit, demandPerSecond, limitBasis = "quota", resources = [] }: NodeHeadline,
+  subject = nodeName(design, id),
+): string {
+  const quota = maxBy(resources, ({ utilization }) => utilization);
+  const limit =
+    quota?.resource === "quota" && quota.unit !== "req/s"
+      ? `of ${formatNumber(quota.available)} ${quota.unit} allows`
+      : "is";
+  return `${subject} gets ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+}
+
+export function mostThrottledOf({ nodes }: HeadlineReport): NodeHeadline | undefined {
+  return maxBy(nodes.filter(isThrottled), (node) => node.demandUtilization);
+}
+
+/** Returns a sentence about the most throttled component, or null if there is none. */
+export function describeThrottling(design: Design, report: HeadlineReport): string | null {
+  const node = mostThrottledOf(report);
+  return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
+}
+
+/** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */
+export function describeUnprocessed(design: Design, { verdict, nodes }: HeadlineReport): string | null {
+  const { messages = [] } = verdict;
+  const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
+  if (worst === undefined) return null;
+  const [name, rate] = [nodeName(design, worst.node), formatRateOf(worst.perSecond, "messages")];
+  const cause = limitOfConsumer(itemById(nodes, worst.node));
+  const reason = cause === undefined ? "" : `, because ${nodeName(design, cause)} can't keep up`;
+  return worst.outcome === "backlog"
+    ? `The backlog for ${name} grows by ${rate}${reason}.`
+    : `${rate} for ${name} are ${worst.outcome}${reason}.`;
+}
+
+/** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "Unstable". */
+export function formatVerdict(design: Design, report: HeadlineReport): string {
+  const { verdict } = report;
+  if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
+  if (verdict.overloaded && verdict.failing !== undefined) return "Failing";
+  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined) return "Overloaded";
+  if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "May be unstable" : "Unstable";
+  if (verdict.failing !== undefined && missedSlos(verdict).length === 0) return "Failing";
+  const count = verdict.slos.length;
+  if (count === 0) return "No SLOs are set";
+  const skipped = verdict.slos.filter((slo) => !isEvaluated(slo)).length;
+  if (skipped > 0 && missedSlos(verdict).length === 0)
+    return count === 1 ? "SLO not evaluated" : `${skipped} of ${count} SLOs not evaluated`;
+  if (!passesAsRead(verdict))
+    return count === 1 ? "Misses its SLO" : `Misses ${missedSlos(verdict).length} of ${count} SLOs`;
+  return count === 1 ? "Meets its SLO" : count === 2 ? "Meets both SLOs" : `Meets all ${count} SLOs`;
+}
+
+/** Returns why the check failed, or null if it passed. */
+export function formatFailure(design: Design, report: HeadlineReport): string | null {
+  const symptom = formatSymptom(design, report);
+  const timeout = report.verdict.failing?.timeout;
+  if (symptom === null || timeout === undefined) return symptom;
+  return `${symptom}. ${formatTimeout(design, timeout)}`;
+}
+
+export function formatTimeout(design: Design, { caller, callee, ms }: FailingTimeout): string {
+  return `Calls from ${nodeName(design, caller)} to ${nodeName(design, callee)} time out after ${formatDurationMs(ms)}`;
+}
+
+function formatSymptom(design: Design, report: HeadlineReport): string | null {
+  const { verdict, journeys } = report;
+  const loopEdge = design.edges.get(verdict.unboundedLoopEdge ?? "");
+  if (loopEdge !== undefined)
+    return `${connectionName(design, loopEdge)} repeats forever, and the metrics count only one iteration`;
+  if (verdict.collapse !== undefined) {
+    const { node, meanSeconds } = verdict.collapse;
+    const condition = isCollapseAssumed(design, report) ? ", at its assumed capacity" : "";
+    return `${nodeName(design, node)} collapses in a retry storm after ${formatRoughDuration(meanSeconds)}${condition}`;
+  }
+  if (!verdict.overloaded || sloBeforeOverloads(design, report) !== undefined) {
+    if (verdict.failing !== undefined && missedSlos(verdict).length === 0)
+      return `${journeyName(design, verdict.failing.journey)} has an error rate of ${formatShare(verdict.failing.errorRate)}`;
+    const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
+    return worst === undefined ? null : formatSlo(design, worst);
+  }
+  const overloaded = itemById(report.nodes, verdict.overloads?.[0]?.node);
+  if (overloaded?.limitBasis !== undefined) return formatExceededLimit(design, overloaded);
+  if (overloaded !== undefined)
+    return `${nodeName(design, overloaded.id)} is saturated${hasAssumedLimit(design, report, overloaded.id) ? " at its assumed capacity" : ""}`;
+  const { id = "", outcome = null } = journeys.find((journey) => !hasSteadyState(journey)) ?? {};
+  if (outcome === null) return `${journeyName(design, id)} has no reliable result`;
+  return `${journeyName(design, id)} ${isBacklogged(outcome) ? "is overloaded" : "completes no requests"}`;
+}
+
+/** Returns a phrase that names the cause and can follow "limited by". */
+export function formatLimitCause(
+  design: Design,
+  report: HeadlineReport,
+  { cause, node, journey, load }: LoadLimit,
+): string {
+  if (cause === "latency")
+    return journey === null ? "a latency SLO" : `the latency SLO of ${journeyName(design, journey)}`;
+  const name = node === null ? "a component" : nodeName(design, node);
+  const limitBasis = itemById(report.nodes, node)?.limitBasis;
+  if (cause === "saturation" && limitBasis !== undefined) return `the ${limitNames[limitBasis]} of ${name}`;
+  if (cause === "saturation" && load < 1 && node !== null && hasAssumedLimit(design, report, node))
+    return `the assumed capacity of ${name}`;
+  const point = limitsOf(report).breakingLoads.find((each) => each.node === node && each.load <= 1.001 * load);
+  if (cause === "saturation" && point?.isOnePerPartition) return `the partitions that ${name} consumes`;
+  if (cause === "ejection") return `passive ejection of ${name} instances`;
+  if (cause !== "saturation") return `a retry storm at ${name}`;
+  const resource = saturatingResource(report, node);
+  return resource === null ? `saturation of ${name}` : `the ${resource} of ${name}`;
+}
+
+/** Formats a multiple of peak load as the editor's total request rate, rounded down: "70,000 req/s". */
+export function formatRateAtLoad(report: HeadlineReport, load: number): string {
+  return formatThroughput(report, load * peakRateOf(report));
+}
+
+/** Example: "70,000 req/s (1.8× peak)". */
+export function formatRateAndLoad(report: HeadlineReport, load: number): string {
+  return `${formatRateAtLoad(report, load)} (${formatLoadMultiple(report, load)} peak)`;
+}
+
+/** Returns "at most " if the search for max throughput stopped early, and otherwise an empty string. */
+export function upperBoundPrefix(report: HeadlineReport): string {
+  return limitsOf(report).loadLimit?.isUpperBound === true ? "at most " : "";
+}
+
+/** Example: "Max throughput: 70,000 req/s (1.8× peak), set by the latency SLO of Checkout." */
+export function formatLoadLimit(design: Design, report: HeadlineReport): string {
+  const [{ loadLimit }, maxLoad, checked] = [limitsOf(report), maxLoadOf(report), unlimitedUpTo(report)];
+  if (isLimitPending(report)) return "Computing max throughput.";
+  if (failsBelowLimit(report)) return `No max throughput: ${formatFailure(design, report)}.`;
+  if (checked !== null)
+    return `Max throughput: over ${formatRateAtLoad(report, checked)}. With auto-sizing, there's no limit up to ${formatMultiple(checked)} peak.`;
+  if (loadLimit === null || maxLoad === null)
+    return "Max throughput is unlimited: no journey reaches a component with limited capacity.";
+  const cause = formatLimitCause(design, report, loadLimit);
+  if (maxLoad === 0) return `No load meets ${cause}.`;
+  return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${isUnscaled(report) ? " without scaling" : ""}, set by ${cause}.`;
+}
+
+/** Whether max throughput is that of today's counts, although auto-sizing could raise it. */
+export function isUnscaled(report: HeadlineReport): boolean {
+  const node = itemById(report.nodes, report.loadLimit?.node);
+  return limitsOf(report) === report && node?.autoSized === true && node.blockedBy === undefined;
+}
+
+/** Returns a sentence with the limit of today's counts and machines. It's empty unless that's below max throughput. */
+export function describeLimitWithoutScaling(design: Design, report: HeadlineReport): string {
+  const [{ loadLimit }, maxLoad] = [report, maxLoadOf(report, report)];
+  if (loadLimit === null || maxLoad === null || !isRaisedByScaling(report)) return "";
+  return `Without scaling: ${formatRateAtLoad(report, maxLoad)}, set by ${formatLimitCause(design, report, loadLimit)}.`;
+}

@@ -1,0 +1,55 @@
+import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { scaleJourney } from "#src/analysis/compile/journey-rates.ts";
+import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import { parseRowId } from "#src/core/design/ids.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { groupBy } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import { splitByService } from "./split-by-service.ts";
+
+/** Returns the analysis of the same deployment with one journey per row. Null if no journey branches. */
+export const rowAnalysisOf = memoize((analysis: PreparedAnalysis, catalog: Catalog): PreparedAnalysis | null => {
+  const { resolved, state } = analysis.compiled;
+  const split = splitByService(resolved.design);
+  if (split === resolved.design) return null;
+  // Defaults that follow the rate, such as a vendor's quota, don't grow with a scenario's spike.
+  const journeys = mapRecords(split.journeys, (journey) => {
+    const factor = state.trafficFactors?.get(parseRowId(journey.id).journeyId);
+    return factor ? scaleJourney(split, journey, 1 / factor) : journey;
+  });
+  const usual = journeys === split.journeys ? split : { ...split, journeys };
+  return valueOrNull(prepareAnalysis(usual, catalog, { ...state, design: split }));
+});
+
+interface Solved {
+  readonly analysis: PreparedAnalysis;
+  readonly catalog: Catalog;
+  readonly report: AnalysisReport;
+}
+
+/** Solves the rows at the load of a report. Null if no journey branches. */
+export function solveRows({ analysis: whole, catalog, report: totals }: Solved): Solved | null {
+  const analysis = rowAnalysisOf(whole, catalog);
+  if (analysis === null) return null;
+  const withFlows = totals.journeys.some(({ flow }) => flow !== undefined);
+  const isBrief = totals.journeys.every(({ latencyMs }) => latencyMs.p999 === null);
+  const options = { mayBePending: true, pathsOf: [], isTrial: true, withFlows, isBrief };
+  return { analysis, catalog, report: reportAt(analysis, totals.load, options) };
+}
+
+/** Lists each row under its journey. `rows` is the report of `rowAnalysisOf` at the same load. */
+export function withServices<Report extends Pick<HeadlineReport, "journeys">>(report: Report, rows: Report): Report {
+  const services = rows.journeys.flatMap((row) => {
+    const { journeyId, serviceId } = parseRowId(row.id);
+    return serviceId === null ? [] : { journeyId, row: { ...row, node: serviceId } };
+  });
+  const byJourney = groupBy(services, ({ journeyId }) => journeyId);
+  const journeys = report.journeys.map((journey) => {
+    const own = byJourney.get(journey.id);
+    return own === undefined ? journey : { ...journey, services: own.map(({ row }) => row) };
+  });
+  return { ...report, journeys };
+}

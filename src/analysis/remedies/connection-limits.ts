@@ -1,0 +1,94 @@
+import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
+import { readReplicasOver } from "#src/analysis/compile/resolve/replica-reads.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { maxInstancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
+import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { isSingleThreaded } from "./data-access.ts";
+
+/** The default pool size of HikariCP and node-postgres. */
+export const assumedPoolSize = 10;
+
+/** Estimate. PostgreSQL runs a process per connection, so operators rarely raise its limit beyond a few hundred. */
+export const assumedConnectionLimit = 500;
+
+interface ConnectionUsage {
+  readonly node: string;
+  /** The most connections that clients can open to one shard. */
+  readonly used: number;
+  readonly limit: number;
+}
+
+interface LoadedModel {
+  readonly prepared: PreparedModel;
+  readonly load: number;
+}
+
+/** Whether a node is a database server that spends a process or thread on each connection. */
+export function hasConnectionLimit(node: ResolvedNode): boolean {
+  return node.kind.id === "relational-database" && !isSingleThreaded(node);
+}
+
+/** Returns the edges over which clients open connections to a database. */
+export function clientEdges({ incoming }: ResolvedDesign, { index }: ResolvedNode): readonly ResolvedEdge[] {
+  return (incoming[index] ?? []).filter(({ mode, source }) => mode !== "replication" && source.serving !== null);
+}
+
+export function isPooler({ expectations }: ResolvedNode): boolean {
+  return expectations.pooling !== undefined;
+}
+
+/**
+ * Returns each database's connections and its limit. A serverless function opens one connection per running function
+ * instance, so it counts only if `traffic` is given.
+ */
+export function connectionUsage(compiled: CompiledDesign, traffic?: LoadedModel): readonly ConnectionUsage[] {
+  const { resolved } = compiled;
+  return resolved.nodes.filter(hasConnectionLimit).flatMap((database) => {
+    const edges = clientEdges(resolved, database).filter(({ index }) => compiled.callsOfEdge[index]?.length);
+    if (edges.length === 0) return [];
+    const { maxConnections, instances } = database.settings;
+    const hasLimit = typeof maxConnections === "number";
+    const used = edges.reduce((sum, edge) => {
+      if (edge.connectionPool === null) return sum + assumedConnections(compiled, edge, traffic);
+      // A pooler's pool stands for its connections to the primary and the replicas together. The connection limit
+      // risk counts them all against a limit that the design sets, so do the same in that case.
+      const servers = isPooler(edge.source) && !hasLimit ? serversPerShard(resolved, edge) : 1;
+      return sum + pooledConnections(resolved, edge) / servers;
+    }, 0);
+    return {
+      node: database.node.id,
+      used: Math.ceil(used),
+      limit: hasLimit ? maxConnections : assumedConnectionLimit * Number(instances),
+    };
+  });
+}
+
+function pooledConnections(resolved: ResolvedDesign, edge: ResolvedEdge): number {
+  const { source, target, connectionPool } = edge;
+  const hasPoolPerShard = isPooler(source) && edge.edge.settings?.["connectionPool"] === undefined;
+  const perInstance = (connectionPool ?? 0) / (hasPoolPerShard ? Number(target.settings["shards"] ?? 1) : 1);
+  const clients = isPooler(source) ? (resolved.incoming[source.index] ?? []) : null;
+  return maxOpenConnections(
+    perInstance * maxInstancesOf(source),
+    clients?.map((client) => (client.connectionPool === null ? null : pooledConnections(resolved, client))) ?? null,
+  );
+}
+
+function serversPerShard(resolved: ResolvedDesign, edge: ResolvedEdge): number {
+  const replicas = sumBy(readReplicasOver(resolved, edge), ({ serving }) => serving?.instances ?? 0);
+  return 1 + replicas / Number(edge.target.settings["shards"] ?? 1);
+}
+
+function assumedConnections(compiled: CompiledDesign, { source, target }: ResolvedEdge, traffic?: LoadedModel): number {
+  const { kind, serving, index } = source;
+  if (kind.id !== "serverless-function") {
+    const threads = serving?.holdsWorkerWhileWaiting === true ? serving.concurrency : assumedPoolSize;
+    return Math.min(threads, assumedPoolSize) * maxInstancesOf(source);
+  }
+  const perSecond =
+    (traffic?.prepared.unthrottled.arrivals[compiled.stationOfNode[index] ?? -1] ?? 0) * (traffic?.load ?? 0);
+  // Little's law: running instances = request rate × time per request.
+  return (perSecond * ((serving?.latencyMs ?? 0) + (target.serving?.latencyMs ?? 0))) / 1000;
+}

@@ -1,0 +1,117 @@
+import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { storesBehind } from "#src/core/component-api/cache-aside.ts";
+import { splitsRanges } from "#src/core/component-api/partitioning.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
+import type { RemedyContext } from "./remedy-context.ts";
+
+/** Whether a node is the primary of a database, as opposed to a replica, a disk, or a bucket. */
+export function isDatabase({ kind }: ResolvedNode): boolean {
+  return kind.role === "store" && !kind.id.endsWith("-storage");
+}
+
+export function isUsageBilled({ settings }: ResolvedNode): boolean {
+  return settings["billing"] === "requests";
+}
+
+/** Whether a data store answers searches and reports, as opposed to lookups by key. */
+export function isQueried({ kind }: ResolvedNode): boolean {
+  return ["search-index", "time-series-database", "data-warehouse"].includes(kind.id);
+}
+
+/** Whether a data store becomes a replicated cluster if you add nodes. */
+export function replicatesItself({ kind }: ResolvedNode): boolean {
+  return kind.id === "search-index";
+}
+
+/** Whether adding instances moves data between them. */
+export function holdsData({ kind }: ResolvedNode): boolean {
+  return ["store", "replica", "broker"].includes(kind.role) || kind.id === "cache";
+}
+
+export function isSelfManaged({ kind, rawSettings, quotas, serving }: ResolvedNode): boolean {
+  return serving !== null && quotas === undefined && kind.reliability(rawSettings).basis !== "service-level";
+}
+
+/** Whether a node is a managed service that scales without a request. */
+export function isElastic(node: ResolvedNode): boolean {
+  return !isSelfManaged(node) && ["load-balancer", "cdn", "dns", "firewall", "object-storage"].includes(node.kind.id);
+}
+
+/** Whether a vendor sets a node's capacity and rate limit. */
+export function isVendorLimit(node: ResolvedNode): boolean {
+  const { role, id } = node.kind;
+  return (
+    role === "external" ||
+    id === "internet-gateway" ||
+    ((id === "authentication-service" || "members" in node.settings) && isUsageBilled(node))
+  );
+}
+
+/** Whether you choose the database's shards and replicas. An embedded or usage-billed database has no such choice. */
+export function hasTopology(node: ResolvedNode): boolean {
+  return (
+    isDatabase(node) &&
+    "shards" in node.settings &&
+    !(splitsRanges(node.settings) && node.settings["shards"] === 1) &&
+    !isUsageBilled(node) &&
+    node.quotas === undefined &&
+    (!isSingleThreaded(node) || Number(node.settings["shards"]) + Number(node.settings["replicasPerShard"]) > 1)
+  );
+}
+
+/** Whether a database has one primary per shard. More instances would shard it without saying so. */
+export function hasSinglePrimary(node: ResolvedNode): boolean {
+  return hasTopology(node) && node.settings["instances"] === 1;
+}
+
+/** Whether a node serves one request at a time, as Redis and SQLite do. */
+export function isSingleThreaded({ node, kind, settings }: ResolvedNode): boolean {
+  if (settings["concurrency"] !== 1) return false;
+  // With one vCPU or a low configured capacity, any product can have a single worker.
+  const { capacityPerSecond: _configured, ...others } = node.settings ?? {};
+  const larger = { ...others, cpusPerInstance: 64 };
+  return kind.check(larger).length > 0 || kind.resolve(larger)["concurrency"] === 1;
+}
+
+/** Whether calls to a node end at data stores, directly or through routers such as poolers. */
+export function leadsToStores(resolved: ResolvedDesign, node: ResolvedNode): boolean {
+  return storesReachedFrom(resolved, node) !== null;
+}
+
+export function storesReachedFrom({ outgoing }: ResolvedDesign, node: ResolvedNode): readonly ResolvedNode[] | null {
+  return storesBehind(node, ({ index }) => (outgoing[index] ?? []).map(({ target }) => target));
+}
+
+/** Returns the edges over which clients call a database or its replicas. An edge can end at a router in front of it. */
+export function accessEdges(context: RemedyContext, database: ResolvedNode): readonly ResolvedEdge[] {
+  const { resolved } = context.compiled;
+  const entries = new Set([database, ...replicasOf(resolved, database)]);
+  const edges: ResolvedEdge[] = [];
+  for (const node of entries) {
+    for (const edge of context.incoming(node)) {
+      if (edge.mode === "replication" || context.flowsOver(edge).length === 0) continue;
+      if (edge.source.kind.role === "router" && leadsToStores(resolved, edge.source)) entries.add(edge.source);
+      else edges.push(edge);
+    }
+  }
+  return edges.sort(ascending(({ index }) => index));
+}
+
+/** Returns the router that spreads a database's calls over it and its peers, or else the database. */
+export function entryOf(context: RemedyContext, database: ResolvedNode): ResolvedNode {
+  const isShared = (router: ResolvedNode): boolean =>
+    (storesReachedFrom(context.compiled.resolved, router) ?? []).filter(isDatabase).length > 1;
+  return accessEdges(context, database).find(({ target }) => isShared(target))?.target ?? database;
+}
+
+/** Returns the IDs of the caches whose outcome decides whether any journey makes a call. */
+export function guardingCaches({ of, exceptions }: ResolvedEdge): readonly string[] {
+  return unique([of, ...[...exceptions.values()].map((exception) => exception.of)]).filter((id) => id !== null);
+}
+
+/** Returns the container for a component that's added next to a node. It never shares the node's machine. */
+export function containerFor({ compiled }: RemedyContext, { node }: ResolvedNode): string | undefined {
+  const parent = compiled.resolved.nodeById.get(node.parent ?? "");
+  return parent === undefined || parent.serving === null ? node.parent : parent.node.parent;
+}

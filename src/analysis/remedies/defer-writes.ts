@@ -1,0 +1,220 @@
+import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
+import { sizeSettingsOf } from "#src/core/design/call-bytes.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
+import { accessEdges, containerFor, entryOf, guardingCaches, isUsageBilled } from "./data-access.ts";
+import { readWorkOf } from "./database-remedies.ts";
+import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
+import type { Offer } from "./remedy.ts";
+import {
+  type Flow,
+  isEventual,
+  isRead,
+  isWrite,
+  journeysOf,
+  type RemedyContext,
+  recordsPerSecond,
+} from "./remedy-context.ts";
+
+/** Three brokers, so that a majority survives one failure. */
+export const queueSettings = { instances: 3, capacityPerSecond: 10_000, latencyMs: 5 };
+/** A consumer that only forwards messages, with nonblocking I/O. */
+export const writerSettings = { instances: 2, concurrency: 4, capacityPerSecond: 10_000, latencyMs: 1 };
+
+/** Estimate. A batch shares one round trip and one commit, but each row still updates the table and its indexes. */
+const batch = { size: 20, work: 5 };
+
+/** Databases that write a batch for less than its writes cost separately. */
+const batchKinds: ReadonlySet<string> = new Set([
+  "relational-database",
+  "shard",
+  "document-store",
+  "graph-database",
+  "search-index",
+  "time-series-database",
+  "data-warehouse",
+]);
+
+/** The writes that move behind a queue. */
+interface QueuedWrites {
+  readonly edges: readonly ResolvedEdge[];
+  readonly journeys: readonly Journey[];
+}
+
+/**
+ * Batches the writes that no user waits for. It first moves the other writes behind a queue, if the design allows it.
+ * @param busy The database or the replica whose load the batches must cut.
+ */
+export function batchWrites(context: RemedyContext, database: ResolvedNode, busy = database): Offer {
+  if (!batchKinds.has(database.kind.id) || isUsageBilled(database)) return null;
+  // A change stream has an event per record, but the model would send it one per batch and understate its load.
+  const publishesChanges = context
+    .outgoing(database)
+    .some((edge) => edge.target.kind.role !== "replica" && context.flowsOver(edge).some(isWrite));
+  if (publishesChanges) return null;
+  const consumers = accessEdges(context, database).filter((edge) => {
+    const writes = context.flowsOver(edge).filter(isWrite);
+    const isUnbatched = (flow: Flow): boolean => flow.records === 1 && !waitsFor(context, flow.journey, edge);
+    return isPlainWrite(edge) && recordsPerSecond(writes) > 0 && writes.every(isUnbatched);
+  });
+  const found = findQueuedWrites(context, database);
+  const queued = typeof found === "string" ? null : found;
+  if (consumers.length === 0 && queued === null) return typeof found === "string" ? found : null;
+  const name = context.nameOf(entryOf(context, database));
+  const batched = [...consumers, ...(queued?.edges ?? [])];
+  const writesOver = (edges: readonly ResolvedEdge[]): number =>
+    sumBy(
+      edges.flatMap((edge) => context.flowsOver(edge).filter(isWrite)),
+      ({ perSecond }) => perSecond,
+    );
+  const batchedWork =
+    ((1 - readWorkOf(context, busy)) * writesOver(batched)) / writesOver(accessEdges(context, database));
+  const cost = `A batch of ${batch.size} writes costs ${name} as much as ${batch.work} single writes.`;
+  const users = context.namesOf(queued?.journeys ?? []);
+  return {
+    node: database.node.id,
+    ...(queued === null
+      ? {
+          type: "batching",
+          title: `Batch the background writes to ${name}`,
+          tradeOff:
+            "Writes appear later, because each waits for its batch. One bad record can fail a whole batch, so retries must be idempotent.",
+          assumptions: [cost],
+        }
+      : {
+          type: "queue",
+          title: `Queue writes to ${name} and apply them in batches`,
+          tradeOff: `Users no longer wait for the write in ${users}, so it can fail after they see a success, and a read can miss it. Writes must be idempotent, because a message can arrive twice.`,
+          assumptions: [cost, `The response to ${users} needs nothing from the write, such as a generated ID.`],
+        }),
+    remaining: 1 - batchedWork * (1 - batch.work / batch.size),
+    apply(original) {
+      let design = queued === null ? original : addQueue(context, original, database, queued);
+      for (const edge of consumers)
+        design = updateEdge(design, edge.edge.id, batchSettings(edge, context.flowsOver(edge)));
+      return design;
+    },
+  };
+}
+
+function batchSettings({ work }: Pick<ResolvedEdge, "work">, flows: readonly Flow[]) {
+  if (typeof work === "number" && flows.every(isWrite)) return { batch: batch.size, work: work * batch.work };
+  const workOf = ({ journey: { id }, operation }: Flow): number =>
+    (typeof work === "number" ? work : Object.hasOwn(work, id) ? (work[id] ?? 1) : 1) *
+    (operation === "write" ? batch.work : 1);
+  return { batch: batch.size, work: Object.fromEntries(flows.map((flow) => [flow.journey.id, workOf(flow)])) };
+}
+
+function isPlainWrite({ source, condition, transaction, quorum }: ResolvedEdge): boolean {
+  return source.kind.role === "server" && condition !== "fallback" && !transaction && quorum === null;
+}
+
+/** Whether a journey's user waits for the calls over an edge. */
+function waitsFor(context: RemedyContext, journey: Journey, last: ResolvedEdge): boolean {
+  const path = new Set([last]);
+  for (const edge of path) {
+    const flows = context.flowsOver(edge).filter((flow) => flow.journey === journey);
+    if (edge.mode !== "synchronous" || !flows.some(({ records }) => records === 1)) continue;
+    if (edge.source.node.id === journey.source) return edge.source.kind.role === "source";
+    for (const earlier of context.incoming(edge.source)) path.add(earlier);
+  }
+  return false;
+}
+
+/** Returns the writes that can move behind a queue, the reason that none can, or null if no user waits for a write. */
+function findQueuedWrites(context: RemedyContext, database: ResolvedNode): QueuedWrites | string | null {
+  const edges = accessEdges(context, database);
+  const awaitedOver = (edge: ResolvedEdge): readonly Journey[] =>
+    journeysOf(context.flowsOver(edge).filter((flow) => isWrite(flow) && flow.perSecond > 0)).filter((journey) =>
+      waitsFor(context, journey, edge),
+    );
+  const awaited = edges.filter((edge) => isPlainWrite(edge) && awaitedOver(edge).length > 0);
+  const writers = unique(awaited.flatMap(awaitedOver));
+  if (writers.length === 0) return null;
+  const readers = journeysOf(edges.flatMap((edge) => context.flowsOver(edge).filter(isRead)));
+  const demanding = unique([...readers, ...writers]).filter((journey) => !isEventual(journey));
+  const eventual = demanding.some((journey) => readers.includes(journey)) ? [] : writers.filter(isEventual);
+  if (eventual.length === 0) return `A read can miss a queued write, and ${context.describeConsistency(demanding)}.`;
+  const journeys = eventual.filter((journey) => !needsConfirmation(context, journey, database));
+  const movable = awaited.filter((edge) => awaitedOver(edge).some((journey) => journeys.includes(journey)));
+  if (movable.length === 0)
+    return `Users must know that the write in ${context.namesOf(eventual)} succeeded, as for a payment or a booking, and a queue would confirm it too early.`;
+  return { edges: movable.filter(({ target }) => target === movable[0]?.target), journeys };
+}
+
+/** Whether a write moves money or claims something scarce, judging by traits and by calls to a payment provider. */
+function needsConfirmation(context: RemedyContext, journey: Journey, database: ResolvedNode): boolean {
+  const pays = context.compiled.resolved.nodes.some(
+    (node) => node.kind.id === "payment-provider" && context.flowsAt(node).some((flow) => flow.journey === journey),
+  );
+  return pays || hasTrait(journey, "confirmedWrites") || hasTrait(database.node, "confirmedWrites");
+}
+
+/** Settings that describe the call to the database, and so move to the consumer's edge. */
+const databaseSettings = {
+  work: undefined,
+  connectionPool: undefined,
+  pendingLimit: undefined,
+  idleTimeoutMs: undefined,
+};
+
+function addQueue(
+  context: RemedyContext,
+  original: Design,
+  database: ResolvedNode,
+  { edges, journeys }: QueuedWrites,
+): Design {
+  const [first] = edges;
+  if (first === undefined) return original;
+  const entry = entryOf(context, database);
+  const parent = containerFor(context, entry);
+  const queue = addCompanion(original, entry.node, {
+    kind: "queue",
+    noun: "write queue",
+    settings: queueSettings,
+    parent,
+  });
+  const writer = addCompanion(queue.design, entry.node, {
+    kind: "worker",
+    noun: "writer",
+    settings: writerSettings,
+    parent,
+  });
+  const isMoved = (flow: Flow): boolean => isWrite(flow) && journeys.includes(flow.journey);
+  let { design } = writer;
+  for (const edge of edges) {
+    const { id, source, settings } = edge.edge;
+    const flows = context.flowsOver(edge);
+    const kept = flows.filter((flow) => !isMoved(flow));
+    const isGuarded = guardingCaches(edge).length > 0;
+    const enqueue = { ...databaseSettings, mode: undefined, ...(isGuarded && { condition: undefined, of: undefined }) };
+    if (kept.length === 0) {
+      design = redirectEdge(updateEdge(design, id, enqueue), id, queue.id);
+      continue;
+    }
+    const splitsByOperation = kept.every(isRead);
+    const moved = splitsByOperation
+      ? { condition: "write" }
+      : { calls: callsOnlyFor(edge, journeysOf(flows.filter(isMoved))) };
+    // A "read" condition would override "on cache miss", so list the remaining journeys in that case.
+    const remaining =
+      splitsByOperation && !isGuarded ? { condition: "read" } : { calls: callsOnlyFor(edge, journeysOf(kept)) };
+    design = connect(updateEdge(design, id, remaining), source, queue.id, { ...settings, ...enqueue, ...moved });
+    design = redirectCalls(
+      design,
+      edge.edge,
+      queue.id,
+      (journeyId, { operation }) =>
+        operation !== "read" && flows.some((flow) => flow.journey.id === journeyId && isMoved(flow)),
+    );
+  }
+  const sizes = sizeSettingsOf(first.edge);
+  const { connectionPool } = first.edge.settings ?? {};
+  const writes = edges.flatMap((edge) => context.flowsOver(edge).filter(isMoved));
+  return connect(connect(design, queue.id, writer.id, sizes), writer.id, first.target.node.id, {
+    connectionPool,
+    ...sizes,
+    ...batchSettings(first, writes),
+  });
+}

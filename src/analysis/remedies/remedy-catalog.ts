@@ -1,0 +1,137 @@
+import { primaryOf } from "#src/analysis/compile/resolve/replica-reads.ts";
+import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
+import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
+import { addCache } from "./add-cache.ts";
+import { addCdn } from "./add-cdn.ts";
+import { addInstances, instancesFor } from "./add-instances.ts";
+import { addPooler } from "./add-pooler.ts";
+import {
+  hasSinglePrimary,
+  hasTopology,
+  holdsData,
+  isDatabase,
+  isQueried,
+  isSelfManaged,
+  isVendorLimit,
+  replicatesItself,
+} from "./data-access.ts";
+import {
+  addIops,
+  addReplicas,
+  addShards,
+  readFractionAt,
+  replicateCache,
+  servesReadsFromReplicas,
+  spreadKeys,
+} from "./database-remedies.ts";
+import { batchWrites } from "./defer-writes.ts";
+import { isBurstable, resize } from "./machine-size.ts";
+import {
+  addUnits,
+  enlargePool,
+  raiseAssumedCapacity,
+  raiseBandwidth,
+  raiseConnectionLimit,
+  raiseRateLimit,
+  splitQuorum,
+} from "./raise-limits.ts";
+import { excessOf, isRemedy, type Need, type Offer, type Remedy, type RuledOutRemedy } from "./remedy.ts";
+import type { RemedyContext } from "./remedy-context.ts";
+import { changeShardKey, readFromCopy } from "./shard-key-remedies.ts";
+import { explainUselessShards } from "./shard-traffic.ts";
+
+/** A remedy must meet the target, or cut utilization to this fraction, to be worth its effort. */
+const usefulFraction = 0.8;
+
+/** Estimates. A larger cluster is worth larger machines, but a node that's larger still takes too long to replace. */
+export const smallCluster = { nodes: 24, vcpus: 32 };
+
+/** Estimate. More burstable instances than this cost more than machines that sustain their load. */
+const maxBurstableInstances = 4;
+
+/** Returns the least disruptive remedy that works and that the caller allows. It solves nothing. */
+export function firstRemedy(
+  context: RemedyContext,
+  need: Need,
+  isAllowed: (remedy: Remedy) => boolean = () => true,
+): Remedy | null {
+  const enough = Math.max(usefulFraction, (1 + rounding) / excessOf(need));
+  for (const offer of offersFor(context, context.node(need.node), need)) {
+    if (!isRemedy(offer) || !(offer.remaining < 1 && offer.remaining <= enough && isAllowed(offer))) continue;
+    const { settings } = offer.apply(context.design).nodes.get(offer.node) ?? {};
+    // A higher minimum conflicts only with the count that auto-sizing chose for the analyzed copy.
+    if (settings?.["minInstances"] !== undefined || context.node(offer.node).kind.check(settings).length === 0)
+      return offer;
+  }
+  return null;
+}
+
+function* offersFor(context: RemedyContext, node: ResolvedNode, need: Need): Generator<Offer, void, undefined> {
+  const host = context.compiled.resolved.nodeById.get(node.node.parent ?? "");
+  if (need.resource === "rate-limit") yield raiseRateLimit(context, node, need);
+  else if (need.resource === "bandwidth") yield raiseBandwidth(context, need);
+  else if (need.resource === "pool") yield enlargePool(context, need);
+  else if (need.resource === "connections") {
+    yield addPooler(context, node);
+    yield raiseConnectionLimit(context, node, need);
+    yield addShards(context, node, need);
+  } else if (node.quotas !== undefined) yield addUnits(context, node, need);
+  else if (isVendorLimit(node)) yield raiseAssumedCapacity(context, node, need);
+  else if (host?.serving) yield resize(context, host, excessOf(need));
+  else if ("members" in node.settings) yield splitQuorum(context, node, need);
+  else if (holdsData(node)) yield* dataOffers(context, node, need);
+  else {
+    if (isBurstable(node) && instancesFor(context, node, need).count > maxBurstableInstances)
+      yield resize(context, node, 1, maxBurstableInstances);
+    yield addInstances(context, node, need);
+    yield resize(context, node, excessOf(need));
+    yield addCdn(context, node);
+  }
+}
+
+function* dataOffers(context: RemedyContext, node: ResolvedNode, need: Need): Generator<Offer, void, undefined> {
+  const primary = primaryOf(context.compiled.resolved, node);
+  // Replicas add no write capacity, so a single node with mostly writes first gets a larger machine.
+  const isCluster =
+    !isSelfManaged(node) ||
+    (node.serving?.instances === 1
+      ? replicatesItself(node) && readFractionAt(context, node) > 0.5
+      : !hasTopology(node));
+  yield spreadKeys(context, primary);
+  yield changeShardKey(context, primary);
+  yield readFromCopy(context, primary);
+  // In a cluster, each instance is a shard.
+  const scalesOut = hasSinglePrimary(primary) || explainUselessShards(context, primary, need) === null;
+  yield addIops(context, node, need);
+  if (node.kind.role === "store" && !isDatabase(node)) yield addCdn(context, node);
+  // Another replica needs no restart.
+  if (servesReadsFromReplicas(node)) yield addReplicas(context, node, need);
+  yield replicateCache(context, node, need);
+  if (isCluster && scalesOut && !isBurstable(node) && instancesFor(context, node, need).count <= smallCluster.nodes)
+    yield addInstances(context, node, need);
+  yield resize(context, node, excessOf(need), isCluster && !hasTopology(node) ? smallCluster.vcpus : undefined);
+  const batching = batchWrites(context, primary, node);
+  // Readers of search and analytics stores already expect a delay.
+  if (isRemedy(batching) && (batching.type === "batching" || isQueried(primary))) yield batching;
+  yield addReplicas(context, node, need);
+  // A replica is behind by milliseconds, but a missed invalidation shows a wrong balance or order for minutes.
+  if (!hasTrait(primary.node, "confirmedWrites")) yield addCache(context, primary, node);
+  yield addShards(context, primary, need);
+  if (scalesOut) yield addInstances(context, node, need);
+  yield batching;
+}
+
+/** Lists the remedies that would relieve a component if the design allowed them. */
+export function ruledOutFor(context: RemedyContext, id: string): readonly RuledOutRemedy[] {
+  const node = context.node(id);
+  const need = { id, node: id, resource: "capacity", utilization: 1, target: 0.5 } as const;
+  const offers = [
+    ["cache", addCache(context, node)],
+    ["cdn", addCdn(context, node)],
+    ["read-replicas", addReplicas(context, node, need)],
+    ["shards", addShards(context, node, need)],
+    ["queue", batchWrites(context, node)],
+  ] as const;
+  return offers.flatMap(([type, reason]) => (typeof reason === "string" ? { type, node: id, reason } : []));
+}

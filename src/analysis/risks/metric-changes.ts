@@ -1,0 +1,187 @@
+import {
+  failsBelowLimit,
+  formatMaxThroughput,
+  limitsOf,
+  maxThroughputOf,
+} from "#src/analysis/metrics/headline-metrics.ts";
+import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
+import type { Risk } from "#src/core/results/risk.ts";
+import { descending } from "#src/core/util/collections.ts";
+import {
+  capitalize,
+  formatAvailability,
+  formatCount,
+  formatDurationMs,
+  formatMoney,
+  NO_VALUE,
+} from "#src/core/util/format.ts";
+import { formatMaxRate, formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { changeDigits, formatCostPair, formatLatencyChange, roundDown } from "#src/core/util/precision.ts";
+import type { ReportChange } from "./exceeded-limit.ts";
+import { impactMetricOf } from "./impact-metrics.ts";
+import { isSinglePoint, listedRisks } from "./listed-risks.ts";
+import { openRisks } from "./open-risks.ts";
+
+/** A metric that an edit changes, with its formatted values before and after. */
+export interface MetricChange {
+  readonly name: string;
+  readonly before: string;
+  readonly after: string;
+  readonly isBetter: boolean;
+}
+
+interface Metric {
+  readonly name: string;
+  /** Null means unbounded. */
+  readonly format: (value: number | null) => string;
+  readonly isHigherBetter?: boolean;
+}
+
+interface JourneyMetric extends Metric {
+  readonly read: (journey: JourneyReport) => number | null;
+  /** A change is shown only if its absolute size reaches this value. */
+  readonly minDifference: number;
+  readonly isLatency?: true;
+}
+
+const journeyMetrics: readonly JourneyMetric[] = [
+  {
+    name: "p99 latency",
+    read: ({ latencyMs }) => latencyMs.p99,
+    format: formatDurationMs,
+    isLatency: true,
+    minDifference: 1,
+  },
+  {
+    name: "Error rate",
+    read: ({ outcome }) => outcome && sharesOf(outcome).failed,
+    format: (value) => (value === null ? "Not checked" : formatShare(value)),
+    minDifference: 0.0001,
+  },
+  {
+    name: "Availability",
+    read: ({ availability }) => availability,
+    format: formatAvailability,
+    isHigherBetter: true,
+    minDifference: 0,
+  },
+];
+
+const maxThroughput: Metric = {
+  name: "Max throughput",
+  format: (rate) => (rate === null ? "Unlimited" : formatMaxRateOf(rate, { digits: 3 })),
+  isHigherBetter: true,
+};
+
+/** Lists the metrics that a fix changes visibly, starting with the one that the risk is about. */
+export function listMetricChanges(design: Design, risk: Risk, change: ReportChange): readonly MetricChange[] {
+  const compareReports = (metric: Metric, read: (report: AnalysisReport) => number | null, texts?: readonly string[]) =>
+    compare(metric, read(change.before), read(change.after), texts);
+  const reports = [change.before, change.after];
+  const rateDigits = changeDigits(
+    formatMaxRate,
+    maxThroughputOf(change.before),
+    maxThroughputOf(change.after),
+    roundDown,
+  );
+  const rates = reports.map((report) =>
+    limitsOf(report) === report && report.loadLimit === null ? "Unlimited" : formatMaxThroughput(report, rateDigits),
+  );
+  const { monthlyTotal, digits } = change.before.cost;
+  const totals = formatCostPair(monthlyTotal, change.after.cost.monthlyTotal, digits);
+  const costs = [totals.before, totals.after];
+  return [
+    ...ownMetricChange(risk, change),
+    ...compareReports({ name: "Time to recover", format: formatDurationMs }, (report) => recoveryMsOf(report, risk)),
+    ...(reports.some(failsBelowLimit) ? [] : compareReports(maxThroughput, maxThroughputOf, rates)),
+    ...journeyMetrics.flatMap((metric) => journeyChanges(design, metric, change)),
+    ...compareReports({ name: "Monthly cost", format: formatMoney }, ({ cost }) => cost.monthlyTotal, costs),
+  ];
+}
+
+/** Returns the change in the risk count. If a lesser risk replaces a single point of failure, it counts those. */
+export function riskCountChange({ before, after }: ReportChange): readonly MetricChange[] {
+  const [from, to] = [listedRisks(before.risks), listedRisks(after.risks)];
+  if (from.length !== to.length) return compare({ name: "Risks", format: formatCount }, from.length, to.length);
+  return compare(
+    { name: "Single points of failure", format: formatCount },
+    openRisks(before.risks).filter(isSinglePoint).length,
+    openRisks(after.risks).filter(isSinglePoint).length,
+  );
+}
+
+/** Returns the downtime after one failure of the risk's data store, or null if the risk isn't about one. */
+export function recoveryMsOf({ data }: AnalysisReport, { at: [id] }: Risk): number | null {
+  return data.stores.find(({ node }) => node === id)?.oneLost.downMs ?? null;
+}
+
+/** Other rows already show these. */
+const commonMetricNames: ReadonlySet<string> = new Set(["downtime", "the error rate", "mean latency", "cost"]);
+
+function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly SizedChange[] {
+  const metric = impactMetricOf(risk);
+  if (metric === undefined || commonMetricNames.has(metric.name)) return [];
+  const isHigherBetter = metric.isHigherBetter === true;
+  const worstIn = (report: AnalysisReport): number | null => {
+    const values = metric.read(report, risk).map(([, value]) => value);
+    return values.length === 0 ? null : isHigherBetter ? Math.min(...values) : Math.max(...values);
+  };
+  const name = capitalize(metric.name.replace(/^the /, ""));
+  const format = (value: number | null): string => metric.format(value ?? Number.POSITIVE_INFINITY);
+  return compare({ name, format, isHigherBetter }, worstIn(before), worstIn(after));
+}
+
+/** If so, the p99 latency misleads, because it covers only the requests that succeed. */
+const failsFromOverload = ({ nodes }: AnalysisReport, { outcome, bottleneck }: JourneyReport): boolean =>
+  outcome !== null &&
+  sharesOf(outcome).failed > 0.01 &&
+  nodes.some((node) => node.id === bottleneck && isOverloaded(node));
+
+/** Returns the largest improvement and the largest regression among the journeys. */
+function journeyChanges(
+  design: Design,
+  metric: JourneyMetric,
+  { before, after }: ReportChange,
+): readonly SizedChange[] {
+  const changes = before.journeys
+    .flatMap((journey) => {
+      const next = itemById(after.journeys, journey.id) ?? journey;
+      const endsOverload = metric.isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
+      const [from, to] = [endsOverload ? null : metric.read(journey), metric.read(next)];
+      if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
+      const name = before.journeys.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
+      const texts = metric.isLatency && formatLatencyChange(from, to, journey.targets);
+      return compare(
+        { ...metric, name },
+        from,
+        to,
+        texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),
+      );
+    })
+    .sort(descending(({ size }) => size));
+  return [true, false].flatMap((isBetter) => changes.find((change) => change.isBetter === isBetter) ?? []);
+}
+
+/** `size` is |log(after / before)|. */
+type SizedChange = MetricChange & { readonly size: number };
+
+/** Returns an empty array if both values format the same. `texts` has their rounded forms, if any. */
+function compare(
+  metric: Metric,
+  before: number | null,
+  after: number | null,
+  texts: readonly string[] = [],
+): readonly SizedChange[] {
+  const { name, format, isHigherBetter = false } = metric;
+  if (format(before) === format(after)) return [];
+  const formatted = { before: texts[0] ?? format(before), after: texts[1] ?? format(after) };
+  const [from, to] = [before ?? Number.POSITIVE_INFINITY, after ?? Number.POSITIVE_INFINITY];
+  const size = Math.abs(Math.log((to + 1e-9) / (from + 1e-9)));
+  return [{ name, ...formatted, isBetter: to > from === isHigherBetter, size }];
+}

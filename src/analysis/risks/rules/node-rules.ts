@@ -1,0 +1,92 @@
+import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { optimalConcurrency, relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { formatCount, formatMultiple } from "#src/core/util/format.ts";
+import { required } from "#src/core/util/required.ts";
+import type { StructuralRule } from "../evaluation/structural-rule.ts";
+
+/** Lower concurrency is recommended only if it raises capacity by at least this factor. */
+const minCapacityGain = 1.01;
+
+/**
+ * Reports components whose concurrency is so high that it reduces throughput. Once saturated, they stay saturated even
+ * at a load that they handled before.
+ */
+export const retrograde: StructuralRule = {
+  id: "node.retrograde",
+  category: "efficiency",
+  harm: "hygiene",
+  reads: "today",
+  source: "Gunther 1993: universal scalability law.",
+  check: ({ analysis: { compiled }, report, nameOf }) =>
+    compiled.model.stations.flatMap((station) => {
+      const id = compiled.model.nodeIds[station.node];
+      const { scalability, servers } = station;
+      if (id === undefined || scalability === null || station.edge !== null) return [];
+      const peakConcurrency = optimalConcurrency(scalability);
+      if (servers <= peakConcurrency) return [];
+      const candidates = [Math.max(1, Math.floor(peakConcurrency)), Math.ceil(peakConcurrency)];
+      const best = required(
+        maxBy(candidates, (count) => relativeCapacity(scalability, count)),
+        "best concurrency",
+      );
+      const gain = relativeCapacity(scalability, best) / relativeCapacity(scalability, servers);
+      if (gain < minCapacityGain) return [];
+      const name = nameOf(id);
+      return [
+        {
+          nodes: [id],
+          budgetImpact: fails(minutesAboveLoad(report.nodes[station.node]?.headroom ?? Number.POSITIVE_INFINITY)),
+          title: `${name} would have higher throughput with a concurrency of ${formatCount(best)}`,
+          evidence: { concurrency: servers, bestConcurrency: best, capacityGain: gain },
+          impact: `Because of contention, a concurrency of ${formatCount(best)} per instance gives ${formatMultiple(gain)} the throughput of ${formatCount(servers)}. Once saturated, it stays saturated at loads that it handled before.`,
+          detection: `The throughput of ${name} falls as its utilization approaches 100%.`,
+          response: "Throttle requests until fewer threads are busy.",
+          prevention: `Limit concurrency to ${formatCount(best)} per instance, and add instances instead.`,
+          fix: nodeFix(`Set concurrency to ${formatCount(best)}`, id, { concurrency: best }),
+        },
+      ];
+    }),
+};
+
+/**
+ * Reports components that no journey visits, since they only add cost and clutter. Skips designs that have no traffic
+ * yet.
+ */
+export const unusedNode: StructuralRule = {
+  id: "structure.unneeded-part",
+  category: "efficiency",
+  harm: "hygiene",
+  source: "Definition.",
+  check: ({ analysis: { compiled, loadIndependent }, nameOf }) => {
+    const { resolved, model } = compiled;
+    if (!model.journeys.some(({ ratePerSecond, closed }) => ratePerSecond > 0 || closed !== null)) return [];
+    const visited = new Set(loadIndependent.nodesOfJourney.flatMap((nodes) => [...nodes]));
+    for (const index of visited)
+      for (const edge of resolved.outgoing[index] ?? []) if (isIdleOnPurpose(edge)) visited.add(edge.target.index);
+    return resolved.nodes
+      .filter(({ index, kind }) => !(kind.isContainer || kind.role === "source" || visited.has(index)))
+      .filter(({ node }) => !compiled.state.down.has(node.id))
+      .map(({ node }) => ({
+        nodes: [node],
+        title: `${nameOf(node.id)} receives no requests`,
+        evidence: { arrivalsPerSecond: 0, journeys: model.journeys.length },
+        impact: "Removing it wouldn't change how the design performs or fails.",
+        detection: "Its request rate is zero.",
+        prevention: "Connect it, add a journey that uses it, or remove it.",
+      }));
+  },
+};
+
+/**
+ * Whether a connection without traffic is expected. Replication always is. On a connection with inferred settings, so
+ * is a fallback, or a guessed condition or call count that may be wrong.
+ */
+function isIdleOnPurpose({ edge, mode, condition, conditionInferred }: ResolvedEdge): boolean {
+  if (mode === "replication") return true;
+  if (edge.guessed === undefined) return false;
+  return condition === "fallback" || conditionInferred || isGuessed(edge, "condition") || isGuessed(edge, "calls");
+}

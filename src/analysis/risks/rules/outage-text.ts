@@ -1,0 +1,101 @@
+import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
+import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatDowntime, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isDown, outcomeOf, sharesOf, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
+import type { OutageImpact } from "#src/core/results/finding.ts";
+import { findById, maxOf } from "#src/core/util/collections.ts";
+import { formatAvailability, formatCount } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { required } from "#src/core/util/required.ts";
+import { outageByRow } from "../evaluation/outage-by-row.ts";
+import type { StructuralFinding, StructureContext } from "../evaluation/structural-rule.ts";
+import { isMarginalRate } from "../evaluation/user-impact.ts";
+
+type Journeys = Pick<DesignFacts, "journeys">;
+
+const minTitleFraction = 0.1;
+
+export const formatSubject = (name: string, { unit }: OutageImpact): string =>
+  `${name}${unit === "component" ? "" : ` ${unit}`} outage`;
+
+/** Returns the affected journeys with their outcomes during the outage, worst first. */
+function journeysDuring(design: Journeys, { journeys }: OutageImpact): readonly JourneyFacts[] {
+  return journeys.map(({ id, errorRate, outcome }) => {
+    const journey = required(itemById(design.journeys, id), "journey");
+    // A journey without traffic needs a nominal rate to have shares.
+    const perSecond = journey.offeredPerSecond - (journey.outcome.filteredPerSecond ?? 0) || 1;
+    return { ...journey, outcome: outcome ?? outcomeOf(perSecond, { ok: 1 - errorRate, slow: 0 }) };
+  });
+}
+
+/** Returns the largest fraction of one journey's requests that fail during the outage. A scheduled job only runs late. */
+export function worstFailedFraction(design: Journeys, outage: OutageImpact): number {
+  const requested = journeysDuring(design, outage).filter(({ isScheduled }) => !isScheduled);
+  return maxOf(requested, ({ outcome }) => sharesOf(outcome).failed, 0);
+}
+
+function formatFailures({ name, outcome }: JourneyFacts): string {
+  return isDown(outcome) ? name : `${formatShare(sharesOf(outcome).failed)} of ${name}`;
+}
+
+/** Every outage that fails requests has this title, whichever rule explains it. */
+export function formatFailureTitle(design: Journeys, name: string, outage: OutageImpact): string {
+  const subject = formatSubject(name, outage);
+  const failing = journeysDuring(design, outage);
+  const used = design.journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0);
+  const total = sumOutcomes(used.map((journey) => (findById(failing, journey.id) ?? journey).outcome));
+  const offered = requestRateOf(design);
+  const fraction = offered === 0 ? 1 : sharesOf(total).failed;
+  // A nightly job is named only if nothing busier fails.
+  const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
+  const journeys = busy.length > 0 ? busy : failing;
+  const [worst] = journeys;
+  const overall = fraction === 1 ? "fails all requests" : `fails ${formatShare(fraction)} of requests`;
+  if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
+  // A percentage of all requests would understate the outage of a whole journey.
+  const down = journeys.filter(({ outcome }) => isDown(outcome));
+  if (down.length > 0 && down.length < design.journeys.length) {
+    const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : listNames(down);
+    const failsOthers = journeys.length > down.length && fraction >= minTitleFraction;
+    return failsOthers ? `${subject} takes down ${listed}, and ${overall}` : `${subject} takes down ${listed}`;
+  }
+  const namesJourney = journeys.length === 1 || fraction < minTitleFraction;
+  return namesJourney ? `${subject} fails ${formatFailures(worst)}` : `${subject} ${overall}`;
+}
+
+function describeSla(node: NodeFacts): string {
+  const { slaAvailability } = node.metrics;
+  const sla = slaAvailability === undefined ? "no SLA" : `an SLA of ${formatAvailability(slaAvailability)}`;
+  if (node.role === "external" || node.isSet("promisedAvailability")) return `It has ${sla}, and no fallback.`;
+  return `It's assumed to be a managed service with ${sla}. If you host it yourself, set its MTBF and MTTR.`;
+}
+
+/** Describes the outage of a component, zone, or region that journeys can't do without. */
+export function describeSinglePoint(
+  context: StructureContext,
+  id: string,
+  availability: number,
+  ofJourneys: OutageImpact,
+): Pick<StructuralFinding, "title" | "impact" | "detection" | "failedFraction"> {
+  const { nameOf } = context;
+  const node = itemById(context.design.nodes, id);
+  const { design, outage } = outageByRow(context, id, ofJourneys);
+  const affected = formatNameList(journeysDuring(design, outage).map(formatFailures));
+  const down = formatDowntime(downtimeMinutes(availability));
+  const uptime = formatAvailability(availability);
+  const expected = `If it goes down, requests fail for ${affected}. Expect ${down} of downtime per year (${uptime} availability)`;
+  let impact = `${expected}, plus any maintenance.`;
+  if (node && isManaged(node)) impact = `${expected}. ${describeSla(node)}`;
+  else if (node && node.metrics.partitions > 1)
+    impact = `Its ${formatCount(node.metrics.partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. A shard is down for ${down} per year.`;
+  // A shard's outage stops the journey for everyone whose data it has.
+  const shards = node?.role === "cache" ? 1 : (node?.metrics.partitions ?? 1);
+  return {
+    title: formatFailureTitle(design, nameOf(id), outage),
+    failedFraction: Math.min(1, shards * worstFailedFraction(design, outage)),
+    impact,
+    detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
+  };
+}

@@ -1,0 +1,351 @@
+import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
+import type { ResolvedDesign, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { maxInstancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { zonesDownIn } from "#src/analysis/compile/resolve/zone-losses.ts";
+import { unitsIn } from "#src/analysis/compile/resolve/zone-placement.ts";
+import { findReplicaFailover } from "#src/analysis/compile/results/availability/replica-failovers.ts";
+import { isTargetedBy, type ScenarioState } from "#src/analysis/compile/scenario.ts";
+import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { findById, sumBy, unique } from "#src/core/util/collections.ts";
+import { computeBacklogs } from "./backlogs.ts";
+import { type Baseline, busiestAtBaseline } from "./baseline.ts";
+import { computeDataLoss } from "./data-loss.ts";
+import {
+  affectedJourneys,
+  computeJourneyImpacts,
+  hasOutcomes,
+  shardErrorRates,
+  slowestOf,
+  totalChange,
+} from "./journey-impact.ts";
+import { computeCallImpact, computeLoadImpact } from "./load-impact.ts";
+import type { Outage } from "./outage.ts";
+import type {
+  BacklogConsequence,
+  Consequence,
+  Interruption,
+  JourneyConsequence,
+  RecoveryDelay,
+} from "./outage-impact-types.ts";
+import { isWorse } from "./outcome-change.ts";
+import { computeRecoveryDelay, longestOf } from "./recovery-delay.ts";
+import { type SettledCascade, settleCascade, withFailures } from "./settle-cascade.ts";
+import { undetectedErrorRate } from "./undetected-error-rate.ts";
+import { evaluateEffects, type Variant } from "./variant.ts";
+import { waitsFor } from "./waits-for.ts";
+
+/**
+ * Ignore a recovery delay shorter than this, or than `minDelayFraction` of the outage, unless it causes the design to
+ * miss its recovery time objective (RTO).
+ */
+const minDelayMs = 1000;
+const minDelayFraction = 0.05;
+
+const canDrain = ({ drainMs }: BacklogConsequence): boolean => drainMs !== null;
+
+const hasLostJourney = (journeys: readonly JourneyConsequence[]): boolean =>
+  journeys.some(({ verdict }) => verdict === "lost");
+
+/** The p99 covers only successes, so it falls if the slowest requests fail or skip a call. That's no improvement. */
+const hasLowerP99 = ({ p99BeforeMs: before, p99AfterMs: after }: JourneyConsequence): boolean =>
+  after !== null && (before === null || after < before);
+
+export function noImpact(baseline: Baseline, outage: Outage): Consequence {
+  return {
+    ...totalChange(baseline, []),
+    loss: outage,
+    verdict: "fine",
+    journeys: [],
+    interruption: null,
+    slowest: null,
+    saturated: [],
+    moreLoaded: [],
+    fallbacks: [],
+    goneWithout: [],
+    dropped: [],
+    fullestNext: null,
+    backlogs: [],
+    dataLosses: [],
+    aftermath: null,
+    recoveryMs: null,
+    meetsRecoveryTime: null,
+  };
+}
+
+/**
+ * Computes the impact of an outage until its repair. If there's a failover, the time before it is reported as
+ * `interruption`, and the other fields describe the state after it. Returns null if the design can't be analyzed.
+ * `mergesFailovers` saves solves for a caller that needs only that state: every failover then ends with the slowest.
+ * `countsUndetected` adds `transition`, which takes a solve for each failover and health check time.
+ */
+export function assessOutage(
+  baseline: Baseline,
+  outage: Outage,
+  { isOneOff = false, mergesFailovers = false, countsUndetected = false } = {},
+): Consequence | null {
+  const { analysis, catalog, load } = baseline;
+  const variant = evaluateEffects(analysis, catalog, outage.effects, load, isOneOff);
+  if (variant === null || !hasOutcomes(baseline.solution)) return null;
+  const { state } = variant.compiled;
+  const initial = settle(variant, catalog);
+  if (initial === null) return null;
+  const failovers = failoverTimes(analysis.compiled.resolved, state, outage);
+  const settleAfter = (afterMs: number, checks: Detections = []) => {
+    const finished = failovers.filter(([, ms]) => ms <= afterMs);
+    const undetected = checks.filter(([, ms]) => ms > afterMs);
+    if (finished.length + undetected.length === 0) return initial;
+    return settle(withFailures(variant, catalog, stateAfter(state, finished, undetected)), catalog);
+  };
+  const firstJourneys = computeJourneyImpacts(baseline, initial, shardErrorRates(baseline, outage, initial));
+  const impactsIn = (during: SettledCascade) =>
+    during === initial ? firstJourneys : computeJourneyImpacts(baseline, during);
+  // An instance's failover restores normal operation.
+  const isRestored = failovers.length > 0 && outage.scope === "instance";
+  const lasting = isRestored ? null : settleAfter(Number.POSITIVE_INFINITY);
+  if (lasting === null && !isRestored) return null;
+  const journeys = lasting === null ? [] : impactsIn(lasting);
+  const phasesUntil = (endsMs: readonly number[], checks?: Detections): FailoverPhase =>
+    combinePhases(
+      endsMs.map((endMs, index) => {
+        const startMs = endsMs[index - 1] ?? 0;
+        const during = (index === 0 && !checks ? initial : settleAfter(startMs, checks)) ?? initial;
+        const delay = checks ? null : computeRecoveryDelay(baseline, during, endMs);
+        return { endMs, delay, interruption: interruptionOf(baseline, impactsIn(during), journeys, endMs - startMs) };
+      }),
+    );
+  const {
+    endMs: failoverMs,
+    delay: failoverDelay,
+    interruption,
+  } = phasesUntil(sortedTimes(failovers).slice(mergesFailovers ? -1 : 0));
+  const checks = lasting === null ? [] : requestDetectionTimes(baseline, lasting.variant);
+  const detectionMs = sortedTimes(checks).at(-1);
+  const transition =
+    countsUndetected && detectionMs && phasesUntil(sortedTimes([...failovers, ...checks]), checks).interruption;
+  const backlogs = lasting === null ? [] : computeBacklogs(baseline, lasting, outage.repairMs);
+  const isDeferred = backlogs.some(canDrain);
+  const affected = affectedJourneys(journeys);
+  const hasImpact = lasting !== null && outage.repairMs !== null && (isDeferred || affected.length > 0);
+  const repairDelay = hasImpact ? computeRecoveryDelay(baseline, lasting, outage.repairMs) : null;
+  // Report a recovery delay that never ends, if there is one. Otherwise, report the delay after the repair or after the
+  // failover, whichever restores service.
+  const isRepairAwaited = (interruption === null && failoverDelay === null) || isDeferred || hasLostJourney(journeys);
+  const aftermath =
+    [failoverDelay, repairDelay].find((delay) => delay?.lastsMs === null) ??
+    (isRepairAwaited ? repairDelay : failoverDelay);
+  return withVerdict(
+    baseline,
+    {
+      ...noImpact(baseline, outage),
+      ...totalChange(baseline, journeys),
+      ...(lasting === null
+        ? { fullestNext: busiestAtBaseline(baseline, outage, "affected") }
+        : { ...computeLoadImpact(baseline, lasting, backlogs), ...computeCallImpact(baseline, lasting) }),
+      backlogs,
+      journeys: affected,
+      interruption,
+      ...(detectionMs && { detectionMs }),
+      ...(transition && { transition }),
+      slowest: slowestOf(journeys.filter((journey) => !hasLowerP99(journey))),
+      dataLosses: computeDataLoss(baseline, state, outage),
+      aftermath,
+    },
+    isRepairAwaited ? outage.repairMs : failoverMs,
+  );
+}
+
+function settle(variant: Variant | null, catalog: Baseline["catalog"]): SettledCascade | null {
+  const settled = settleCascade(variant, catalog);
+  return settled !== null && hasOutcomes(settled.solution) ? settled : null;
+}
+
+/** The time between two failovers. `endMs` is from the start of the outage, and `delay` is from `endMs`. */
+interface FailoverPhase {
+  readonly endMs: number;
+  readonly interruption: Interruption | null;
+  readonly delay: RecoveryDelay | null;
+}
+
+/** The result ends with the last failover that has an impact, and has the recovery delay that ends last. */
+function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
+  const endMs = all.findLast(({ interruption, delay }) => interruption ?? delay)?.endMs ?? 0;
+  const delays = all.flatMap(({ delay, endMs: fromMs }) =>
+    delay === null ? [] : { ...delay, lastsMs: delay.lastsMs && Math.max(0, delay.lastsMs - (endMs - fromMs)) },
+  );
+  const phases: Interruption[] = [];
+  for (const next of all.flatMap(({ interruption }) => interruption ?? [])) {
+    const last = phases.at(-1);
+    const isSame = last !== undefined && formatOutcome(last.after) === formatOutcome(next.after);
+    phases.push({ ...next, lastsMs: next.lastsMs + (isSame ? (phases.pop()?.lastsMs ?? 0) : 0) });
+  }
+  const [first = null, second] = phases;
+  return {
+    endMs,
+    delay: longestOf(delays),
+    interruption: first && second ? { ...first, lastsMs: sumBy(phases, ({ lastsMs }) => lastsMs), phases } : first,
+  };
+}
+
+/** Returns how long requests go to newly failed instances. A failed consumer only delays messages. */
+function requestDetectionTimes({ analysis }: Baseline, variant: Variant): Detections {
+  return detectionTimes(analysis, variant).filter(([id]) =>
+    waitsFor(variant.analysis, variant.compiled.model.journeyIds, id),
+  );
+}
+
+function sortedTimes(times: readonly (NodeTimes | Detections)[number][]): readonly number[] {
+  return unique(times.map(([, ms]) => ms)).sort((a, b) => a - b);
+}
+
+/** Returns null if no journey is worse during the failover than after it. */
+function interruptionOf(
+  baseline: Baseline,
+  initial: readonly JourneyConsequence[],
+  lasting: readonly JourneyConsequence[],
+  lastsMs: number,
+): Interruption | null {
+  const worse = affectedJourneys(initial).filter(({ id, before, after }) => {
+    const later = findById(lasting, id)?.after ?? before;
+    return isWorse({ before: later, after }) || sharesOf(after).failed > sharesOf(later).failed + minErrorRate;
+  });
+  return worse.length === 0 ? null : { ...totalChange(baseline, initial), lastsMs, journeys: worse };
+}
+
+/**
+ * Adds an outage's severity and recovery time to its result.
+ * @param awaitedMs time until the repair or failover, after which the recovery delay starts
+ */
+function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number | null): Consequence {
+  const { loss: outage, journeys, interruption, fallbacks, goneWithout, dropped, backlogs, dataLosses } = found;
+  const rtoMs = baseline.analysis.compiled.resolved.design.requirements.recoveryTimeObjectiveMs;
+  const isLost = hasLostJourney(journeys);
+  const isInterrupted = interruption !== null && hasLostJourney(interruption.journeys);
+  const isDegraded =
+    interruption !== null ||
+    [journeys, fallbacks, goneWithout, dropped, backlogs].some(({ length }) => length > 0) ||
+    dataLosses.some(({ meetsRecoveryPoint }) => meetsRecoveryPoint !== true);
+  const isStuck = found.aftermath?.lastsMs === null;
+  const verdict = isLost || isStuck ? "lost" : isDegraded ? "degraded" : "fine";
+  if (isStuck) return { ...found, verdict, meetsRecoveryTime: rtoMs === undefined ? null : false };
+  const isDeferred = backlogs.some(canDrain) || found.aftermath?.by === "messages";
+  const outageMs = isLost || isDeferred ? awaitedMs : isInterrupted ? interruption.lastsMs : null;
+  const meets = (ms: number | null) => (ms === null || rtoMs === undefined ? null : ms <= rtoMs);
+  const afterMs = found.aftermath?.lastsMs ?? 0;
+  const isDelayReported =
+    afterMs >= Math.max(minDelayMs, minDelayFraction * (outageMs ?? outage.repairMs ?? 0)) ||
+    (outageMs !== null && meets(outageMs) !== meets(outageMs + afterMs));
+  const recoveryMs = outageMs === null ? null : outageMs + (isDelayReported ? afterMs : 0);
+  return {
+    ...found,
+    verdict,
+    aftermath: isDelayReported ? found.aftermath : null,
+    recoveryMs,
+    meetsRecoveryTime: meets(recoveryMs),
+  };
+}
+
+export type NodeTimes = readonly (readonly [node: string, ms: number])[];
+/** `errorRatio` is the fraction of calls to the node that fail until then. */
+type Detections = readonly (readonly [node: string, ms: number, errorRatio: number])[];
+
+/**
+ * Returns the failures that remain after the `finished` failovers. The model gives a promoted replica the same capacity
+ * as its primary. The failed instances of an `undetected` node still get their share of its requests.
+ */
+export function stateAfter(state: ScenarioState, finished: NodeTimes, undetected: Detections): Partial<ScenarioState> {
+  const misrouted = undetected.map(([id, , ratio]) => [id, ratio] as const);
+  const errorRatio = new Map([...misrouted, ...state.errorRatio]);
+  const down = new Set(state.down);
+  const [failedInstances, instancesLeft] = [new Map(state.failedInstances), new Map(state.instancesLeft)];
+  for (const [id] of finished) for (const failures of [down, failedInstances, instancesLeft]) failures.delete(id);
+  return { down, errorRatio, instancesLeft, ...(state.failedInstances && { failedInstances }) };
+}
+
+/**
+ * Returns the time that each failed instance or primary takes to fail over to its standby or replica.
+ *
+ * @param state the design state with the outage applied
+ */
+export function failoverTimes(
+  resolved: ResolvedDesign,
+  state: ScenarioState,
+  { scope, target, effects }: Pick<Outage, "scope" | "target" | "effects">,
+): NodeTimes {
+  if (scope === "connection") return [];
+  if (scope === "instance") {
+    const node = resolved.nodeById.get(target);
+    const ms = node && instanceFailoverMs(resolved, state, node, 1);
+    return ms === undefined ? [] : [[target, ms]];
+  }
+  const zones = zonesDownIn(state.design, effects);
+  return resolved.nodes.flatMap((node): NodeTimes => {
+    const { id } = node.node;
+    const failed = sumBy(
+      effects.filter((effect) => effect.type === "down" && isTargetedBy(state.design, node.node, effect.target)),
+      ({ amount = Number.POSITIVE_INFINITY }) => amount,
+    );
+    const placement = resolved.placements?.get(node.index);
+    const inZones = placement === undefined ? 0 : unitsIn(placement, zones, placement.units);
+    const ms =
+      failed > 0
+        ? instanceFailoverMs(resolved, state, node, failed + inZones)
+        : (state.zoneLosses?.get(id)?.failoverMs ??
+          (state.down.has(id) ? findReplicaFailover(resolved, node, state.down)?.afterMs : undefined));
+    return ms === undefined ? [] : [[id, ms]];
+  });
+}
+
+/**
+ * Returns how long routers keep using each node's newly failed instances, unless their retries hide nearly every error.
+ * @param autoscaled the failures of the nodes whose count at that time differs from the design's
+ */
+export function detectionTimes(
+  before: PreparedAnalysis,
+  variant: Variant,
+  autoscaled: readonly { readonly node: string; readonly count: number; readonly running: number }[] = [],
+): Detections {
+  const { resolved, model, state } = variant.compiled;
+  const found = new Map<string, Detections[number]>();
+  for (const call of model.calls) {
+    const { edge, retries, proxy } = call;
+    const { source, target, edge: record } = resolved.edges[edge] ?? {};
+    const id = target?.node.id ?? "";
+    const [left, fleet] = [state.instancesLeft.get(id), autoscaled.find(({ node }) => node === id)];
+    if (!source || !target || !record || (left ?? fleet) === undefined) continue;
+    if (state.failedInstances?.has(id) || before.compiled.state.instancesLeft.has(id)) continue;
+    // The analytic solver wraps some proxy calls around a plain call on the same edge.
+    if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
+    const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
+    if (ms === 0) continue;
+    const total = fleet?.running ?? maxInstancesOf(target) / Number(left);
+    const lost = fleet ? fleet.count / total : 1 - Number(left);
+    const failed = undetectedErrorRate(variant, call, lost * total, total);
+    if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;
+    // The solver repeats a call that retries any error, so each attempt gets the root of the error rate.
+    const ratio = !proxy || proxy.retryOn === "any" ? failed ** (1 / (1 + retries)) : failed;
+    const [, longestMs = 0, highest = 0] = found.get(id) ?? [];
+    found.set(id, [id, Math.max(ms, longestMs), Math.max(ratio, highest)]);
+  }
+  return [...found.values()];
+}
+
+/** Returns the time until a standby or a replica replaces a node's failed machines, if one can. */
+function instanceFailoverMs(
+  resolved: ResolvedDesign,
+  { down }: ScenarioState,
+  node: ResolvedNode,
+  failed: number,
+): number | undefined {
+  const { kind, rawSettings } = node;
+  // A standby takes over even if an SLA, and not the failover, determines the component's availability.
+  const { units, unitsNeeded, unitsActive = units, mttrMinutes } = kind.reliability(rawSettings);
+  const hasStandby = failed <= units - Math.max(unitsActive, unitsNeeded) && mttrMinutes > 0;
+  const standby = hasStandby ? kind.failover(rawSettings) : null;
+  if (standby !== null) return standby.detectionMs + standby.promotionMs;
+  // Promote a replica only if no other instance has the same data.
+  const needsReplica = down.has(node.node.id) || kind.partitioning(rawSettings)?.replicationFactor === 1;
+  return needsReplica ? findReplicaFailover(resolved, node, down)?.afterMs : undefined;
+}

@@ -1,0 +1,87 @@
+import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { isDown, type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
+import type { Consequence, DownRows, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
+import { addedFailuresPerSecond, isWorse } from "./outcome-change.ts";
+
+/** The one statement of an outage's impact, as a clause: "Checkout is down, and 20% of requests fail". */
+export function describeOutageImpact(design: Design, impact: Consequence | Interruption): string {
+  const { journeys, before, after } = impact;
+  const usual = sharesOf(before).failed;
+  if (!journeys.some(isWorse))
+    return usual > minErrorRate ? `${describeOutcome(before)}, as usual` : "no requests fail";
+  if (isDown(after)) return describeOutcome(after);
+  const total = describeChange(impact, "requests");
+  const down = describeDownJourneys(design, journeys, "loss" in impact ? impact.downRows : []);
+  return down === null ? total : `${down}, and ${total}`;
+}
+
+export function describeDownJourneys(
+  design: Design,
+  journeys: readonly Pick<JourneyConsequence, "id" | "after">[],
+  rows: readonly DownRows[] = [],
+): string | null {
+  const down = journeys.filter((journey) => isDown(journey.after)).map(({ id }) => journeyName(design, id));
+  const names = [...down, ...rows.map(({ name }) => name)];
+  const verb = names.length === 1 && rows.length === 0 ? "is" : "are";
+  return names.length === 0 ? null : `${formatNameList(names)} ${verb} down`;
+}
+
+function describeChange({ before, after }: OutcomeChange, requests: string): string {
+  const usual = sharesOf(before).failed;
+  const clause = describeOutcome(after, requests);
+  return usual > minErrorRate ? `${clause} (normally, ${formatShare(usual)} fail)` : clause;
+}
+
+/** Describes a journey's impact as a clause, such as "12% of Checkout requests fail". */
+export function describeJourneyImpact(design: Design, journey: JourneyConsequence): string {
+  const name = journeyName(design, journey.id);
+  if (isDown(journey.after)) return `${name} is down`;
+  const errors = isWorse(journey) ? [describeChange(journey, `${name} requests`)] : [];
+  return [...errors, ...describeMissedSlos(design, journey)].join(", and ");
+}
+
+/** Returns a clause for each newly missed SLO. A journey that's down or all slow needs none. */
+export function describeMissedSlos(design: Design, journey: JourneyConsequence): readonly string[] {
+  if (journey.verdict === "lost") return [];
+  const name = journeyName(design, journey.id);
+  return journey.missedTargets.map(({ percentile, ms, actualMs }) =>
+    actualMs === null
+      ? `${name} misses its p${percentile} latency SLO`
+      : `the p${percentile} latency of ${name} is ${formatLatency(actualMs, [{ ms }])} (SLO: ${formatDurationMs(ms)})`,
+  );
+}
+
+/** Describes the errors that end when failovers and health checks do. */
+export function describeTransition(design: Design, consequence: Consequence): readonly string[] {
+  const { transition, interruption, detectionMs, journeys } = consequence;
+  const brief = transition ?? interruption;
+  if (brief === null) return [];
+  const sentences = (brief.phases ?? [brief]).map((phase, index, { length }) => {
+    const time = formatDurationMs(phase.lastsMs);
+    const first = transition ? `first ${time}` : length === 1 ? `${time} failover` : `first ${time} of failover`;
+    const period = index === 0 ? first : `next ${time}`;
+    return `During the ${period}, ${describeOutageImpact(design, phase)}.`;
+  });
+  if (transition !== undefined) {
+    const failover = interruption === null ? "" : `, and failover takes ${formatDurationMs(interruption.lastsMs)}`;
+    sentences.push(`Health checks take up to ${formatDurationMs(detectionMs)} to remove failed instances${failover}.`);
+    const total = Math.round(countErrors(transition));
+    if (!journeys.some(isWorse) && total > 1) sentences.push(`In total, ${formatCount(total)} requests fail.`);
+  }
+  return [sentences.join(" ")];
+}
+
+/** Adds up a rate over the phases of an interruption. */
+export function countErrors(
+  interruption: Interruption,
+  rateOf: (journey: JourneyConsequence) => number = addedFailuresPerSecond,
+): number {
+  return sumBy(interruption.phases ?? [interruption], (phase) => sumBy(phase.journeys, rateOf) * phase.lastsMs) / 1000;
+}

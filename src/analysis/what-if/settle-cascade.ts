@@ -1,0 +1,116 @@
+import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
+import { checkedDependencies } from "#src/analysis/compile/link/deep-health-checks.ts";
+import { journeysWithoutAlternative } from "#src/analysis/compile/link/failed-targets.ts";
+import type { Catalog, ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { stationResultOf } from "#src/analysis/compile/results/solved-design.ts";
+import type { ScenarioState } from "#src/analysis/compile/scenario.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import { isOverloaded, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
+import { definedFields, descending } from "#src/core/util/collections.ts";
+import type { SaturatedNode } from "./outage-impact-types.ts";
+import { evaluateVariant, type Variant } from "./variant.ts";
+
+export interface SettledCascade {
+  readonly variant: Variant;
+  readonly compiled: CompiledDesign;
+  readonly solution: Solution;
+  readonly saturated: readonly SaturatedNode[];
+}
+
+/** Backlog growth below this fraction of the arrival rate is a rounding error. */
+const minGrowthFraction = 1e-6;
+
+/**
+ * Models a cascading failure by reanalyzing an outage until no more nodes fail. Returns null if the design can't be
+ * analyzed.
+ *
+ * Each pass already models timeouts, retries, breakers, fallbacks, and blocked threads. Between passes, each router
+ * drops its saturated targets, because their health checks queue behind requests. If all of its targets are saturated,
+ * it keeps them. The loop ends because each pass drops at least one edge.
+ */
+export function settleCascade(outage: Variant | null, catalog: Catalog): SettledCascade | null {
+  const saturated = new Map<string, SaturatedNode>();
+  for (let round = 1, variant = outage; variant !== null; round++) {
+    const { compiled } = variant;
+    const solution = variant.solution();
+    const growing = findGrowingQueues(compiled, solution);
+    const affected = variant
+      .loads()
+      .filter(isOverloadedOrBlocked)
+      .sort(descending((load) => (isOverloaded(load) ? load.demandUtilization : 0)));
+    for (const { id: node, demandUtilization: utilization, blockedBy } of affected) {
+      // A consumer that waits for a failed component has a backlog, but lacks no capacity.
+      if (saturated.has(node) || compiled.state.down.has(blockedBy ?? "")) continue;
+      saturated.set(node, {
+        node,
+        utilization,
+        growthPerSecond: growing.get(node) ?? 0,
+        round,
+        isDropped: false,
+        ...definedFields({ blockedBy }),
+      });
+    }
+    const dropped = droppedEdges(compiled, growing);
+    if (dropped.length === 0) return { variant, compiled, solution, saturated: [...saturated.values()] };
+    for (const { target } of dropped) {
+      const entry = saturated.get(target.node.id);
+      if (entry !== undefined) saturated.set(entry.node, { ...entry, isDropped: true });
+    }
+    const cutEdges = new Set([...compiled.state.cutEdges, ...dropped.map(({ edge }) => edge.id)]);
+    variant = withFailures(variant, catalog, { cutEdges });
+  }
+  return null;
+}
+
+/** Returns a later stage of an outage, in which other nodes are down or other edges are cut. */
+export function withFailures(
+  { compiled: { state }, load }: Variant,
+  catalog: Catalog,
+  failures: Partial<ScenarioState>,
+): Variant | null {
+  return evaluateVariant(
+    { design: failures.design ?? state.design, catalog, scenario: { ...state, ...failures } },
+    {},
+    load,
+  );
+}
+
+/** Returns the growth rate of each queue that grows without bound, by node ID. */
+function findGrowingQueues(compiled: CompiledDesign, solution: Solution): ReadonlyMap<string, number> {
+  const found = compiled.resolved.nodes.flatMap(({ node, index }) => {
+    const station = stationResultOf(compiled, solution, index);
+    return station && station.backlogGrowthPerSecond > minGrowthFraction * station.arrivalsPerSecond
+      ? [[node.id, station.backlogGrowthPerSecond] as const]
+      : [];
+  });
+  return new Map(found);
+}
+
+/**
+ * Returns the edges that health-checking routers drop because the target is overloaded and an alternative exists,
+ * or because their checks include an overloaded dependency and they don't fail open.
+ */
+function droppedEdges(
+  { resolved, state: { down, cutEdges } }: CompiledDesign,
+  overloaded: ReadonlyMap<string, number>,
+): readonly ResolvedEdge[] {
+  const { outgoing, design } = resolved;
+  const failsCheck = (edge: ResolvedEdge): boolean =>
+    checkedDependencies(resolved, edge).some(({ target }) => overloaded.has(target.node.id));
+  return outgoing.flatMap((edges) => {
+    const source = edges[0]?.source;
+    if (source === undefined || source.kind.detectionMs(source.rawSettings) === null) return [];
+    const working = edges.filter(
+      (edge) => edge.condition !== "fallback" && !down.has(edge.target.node.id) && !cutEdges.has(edge.edge.id),
+    );
+    const isUnhealthy = (edge: ResolvedEdge): boolean => overloaded.has(edge.target.node.id) || failsCheck(edge);
+    const failsClosed = source.expectations.upstream?.failOpenThreshold === null;
+    return working.filter(
+      (edge) =>
+        (failsClosed && failsCheck(edge)) ||
+        (source.kind.role === "router" &&
+          isUnhealthy(edge) &&
+          journeysWithoutAlternative(design, edge, working, isUnhealthy).length === 0),
+    );
+  });
+}
