@@ -27,6 +27,7 @@ export default defineKind({
   title: "API gateway",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "Authenticates each request and routes it to the service for its journey.",
   keywords: ["gateway", "ingress", "bff", "aws api gateway", "transformation", "entry", "graphql", "gw"],
   settings,

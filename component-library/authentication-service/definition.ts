@@ -35,6 +35,7 @@ export default defineKind({
   title: "Authentication service",
   category: "support",
   role: "server",
+  tags: ["application", "stateless"],
   summary: "Authenticates callers, and issues and validates tokens.",
   keywords: [
     "auth",

@@ -13,6 +13,7 @@ export default defineKind({
   title: "Auto scaling group",
   category: "compute",
   role: "server",
+  tags: ["application"],
   summary: "Identical instances that scale out and in with the load.",
   keywords: [
     "asg",

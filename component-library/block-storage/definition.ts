@@ -14,6 +14,8 @@ export default defineKind({
   title: "Block storage",
   category: "data",
   role: "store",
+  tags: ["files"],
+  callLabels: ["read", "write"],
   summary: "A disk volume with IOPS and throughput limits.",
   keywords: [
     "disk",

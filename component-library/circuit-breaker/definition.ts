@@ -37,6 +37,7 @@ export default defineKind({
   title: "Circuit breaker",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "Forwards calls, and fails fast while the error rate is too high.",
   keywords: ["polly", "sentinel", "outlier detection", "fail fast", "bulkhead", "fault tolerance"],
   settings,

@@ -35,6 +35,7 @@ export default defineKind({
   title: "Configuration store",
   category: "coordination",
   role: "server",
+  tags: ["coordinator"],
   summary: "Stores settings and feature flags that services read at startup and watch for changes.",
   keywords: ["config", "configuration", "feature flags", "etcd", "consul kv", "zookeeper", "apollo config", "settings"],
   settings,

@@ -47,6 +47,7 @@ export default defineKind({
   category: "coordination",
   // With the "store" role, the analysis would assume that a caller's cache sits in front of this component.
   role: "server",
+  tags: ["coordinator"],
   summary: "A small, strongly consistent, quorum-based store for locks, leader election, and configuration.",
   keywords: [
     "raft",

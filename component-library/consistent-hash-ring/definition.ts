@@ -41,6 +41,7 @@ export default defineKind({
   title: "Consistent hash ring",
   category: "data",
   role: "router",
+  tags: ["stateless"],
   balancesTargets: true,
   summary: "Maps keys to nodes so that adding a node moves only the keys that it will own.",
   keywords: ["hashing", "ring", "dht", "partitioning", "ketama", "dynamo", "placement"],

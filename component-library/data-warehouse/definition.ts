@@ -45,6 +45,7 @@ export default defineKind({
   title: "Data warehouse",
   category: "data",
   role: "store",
+  tags: ["analytics", "high-memory"],
   summary: "Runs analytical queries by scanning columnar data on many nodes in parallel.",
   keywords: ["olap", "analytics", "lakehouse", "column store", "business intelligence"],
   settings,

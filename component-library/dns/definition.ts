@@ -48,6 +48,7 @@ export default defineKind({
   title: "DNS",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   balancesTargets: true,
   summary: "Resolves a name to one of several addresses for each client.",
   keywords: [

@@ -74,6 +74,8 @@ export default defineKind({
   title: "Document store",
   category: "data",
   role: "store",
+  tags: ["b-tree"],
+  callLabels: ["find", "insert"],
   summary: "Stores documents and looks them up by key or indexed field.",
   keywords: ["nosql", "json", "bson", "documentdb", "document database"],
   settings,

@@ -16,6 +16,8 @@ export default defineKind({
   title: "File storage",
   category: "data",
   role: "store",
+  tags: ["files"],
+  callLabels: ["read", "write"],
   summary: "A file system that many machines mount over the network.",
   keywords: ["filestore", "smb", "nas", "file share", "shared disk"],
   settings,

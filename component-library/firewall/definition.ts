@@ -52,6 +52,7 @@ export default defineKind({
   title: "Firewall",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "Inspects each request, and blocks or forwards it based on rules.",
   keywords: ["waf", "web application firewall", "ddos", "intrusion prevention", "network firewall"],
   settings,

@@ -46,6 +46,7 @@ export default defineKind({
   title: "Forward proxy",
   category: "traffic",
   role: "cache",
+  tags: ["stateless"],
   summary: "Makes outbound calls on behalf of a network's clients, and can cache the responses.",
   keywords: ["egress proxy", "outbound proxy", "web proxy", "secure web gateway", "corporate proxy", "blue coat"],
   settings,

@@ -103,6 +103,8 @@ export default defineKind({
   title: "Graph database",
   category: "data",
   role: "store",
+  tags: ["b-tree", "high-memory"],
+  callLabels: ["traverse", "insert"],
   summary: "Stores nodes and edges, and runs queries by traversing them.",
   keywords: ["cypher", "gremlin", "rdf"],
   settings,

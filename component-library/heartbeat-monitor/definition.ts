@@ -87,6 +87,7 @@ export default defineKind({
   title: "Heartbeat monitor",
   category: "coordination",
   role: "server",
+  tags: ["telemetry"],
   summary: "Receives heartbeats from instances and reports a failure when they stop.",
   keywords: [
     "heartbeat",

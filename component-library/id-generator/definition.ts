@@ -31,6 +31,7 @@ export default defineKind({
   title: "ID generator",
   category: "coordination",
   role: "server",
+  tags: ["stateless"],
   summary: "Generates globally unique IDs.",
   keywords: [
     "snowflake",

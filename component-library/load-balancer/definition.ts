@@ -43,6 +43,7 @@ export default defineKind({
   title: "Load balancer",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   balancesTargets: true,
   summary: "Distributes requests across its targets, one target per request.",
   keywords: [

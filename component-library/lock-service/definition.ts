@@ -36,6 +36,7 @@ export default defineKind({
   title: "Lock service",
   category: "coordination",
   role: "server",
+  tags: ["coordinator"],
   summary: "Grants distributed locks, so that only one client at a time runs a critical section.",
   keywords: [
     "distributed lock",

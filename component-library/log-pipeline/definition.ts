@@ -72,6 +72,7 @@ export default defineKind({
   title: "Log pipeline",
   category: "support",
   role: "broker",
+  tags: ["telemetry"],
   summary: "Collects and buffers logs from all components, and forwards them to a searchable store.",
   keywords: ["syslog", "logging", "log aggregation", "audit log"],
   settings,

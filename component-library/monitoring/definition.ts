@@ -58,6 +58,7 @@ export default defineKind({
   title: "Monitoring",
   category: "support",
   role: "server",
+  tags: ["telemetry"],
   summary: "Collects and stores metrics, and raises alerts.",
   keywords: ["metrics", "alerting", "observability", "apm", "tracing", "influxdb", "dashboards"],
   settings,

@@ -67,6 +67,7 @@ export default defineKind({
   title: "NAT gateway",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "Gives a private network outbound internet access through one IP address.",
   keywords: [
     "nat",

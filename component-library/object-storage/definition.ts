@@ -82,6 +82,8 @@ export default defineKind({
   title: "Object storage",
   category: "data",
   role: "store",
+  tags: ["files"],
+  callLabels: ["GET", "PUT"],
   summary: "Stores files and blobs by key. It's cheap and durable, but has a high time to first byte.",
   keywords: ["blob", "bucket", "files", "images", "backup", "data lake", "blob storage"],
   settings,

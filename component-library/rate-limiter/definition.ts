@@ -83,6 +83,7 @@ export default defineKind({
   title: "Rate limiter",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "Limits the request rate by rejecting or delaying excess requests.",
   keywords: [
     "throttle",

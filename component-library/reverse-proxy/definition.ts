@@ -68,6 +68,7 @@ export default defineKind({
   title: "Reverse proxy",
   category: "traffic",
   role: "cache",
+  tags: ["stateless"],
   summary: "Terminates TLS in front of a service and can cache its responses.",
   keywords: ["proxy", "squid", "tls", "envoy", "haproxy", "traefik", "apache", "tls termination", "ssl", "http cache"],
   settings,

@@ -15,6 +15,7 @@ export default defineKind({
   title: "Saga orchestrator",
   category: "coordination",
   role: "server",
+  tags: ["application", "stateless"],
   summary: "Runs a transaction step by step across services, and compensates if it can't complete.",
   keywords: [
     "saga",

@@ -29,6 +29,8 @@ export default defineKind({
   title: "Search index",
   category: "data",
   role: "store",
+  tags: ["high-memory"],
+  callLabels: ["search", "index"],
   summary: "A sharded index for full-text and field search.",
   keywords: ["full-text", "search engine", "inverted index", "vector search", "geospatial search", "vector database"],
   settings,

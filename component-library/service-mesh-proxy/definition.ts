@@ -66,6 +66,7 @@ export default defineKind({
   title: "Service mesh proxy",
   category: "traffic",
   role: "router",
+  tags: ["stateless"],
   summary: "A sidecar that encrypts a service's calls and load balances them across target instances.",
   keywords: ["envoy", "sidecar", "mtls", "mesh", "ztunnel"],
   settings,

@@ -48,6 +48,7 @@ export default defineKind({
   title: "Service registry",
   category: "coordination",
   role: "server",
+  tags: ["coordinator"],
   summary: "Tracks the health and location of service instances.",
   keywords: [
     "consul",

@@ -46,6 +46,7 @@ export default defineKind({
   title: "Service",
   category: "compute",
   role: "server",
+  tags: ["application", "stateless"],
   summary: "Handles requests and calls downstream dependencies.",
   keywords: [
     "api",

@@ -16,6 +16,7 @@ export default defineKind({
   title: "Shard router",
   category: "data",
   role: "router",
+  tags: ["stateless"],
   balancesTargets: true,
   summary: "Routes each request to the shard that owns its key.",
   keywords: [

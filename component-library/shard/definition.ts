@@ -57,6 +57,7 @@ export default defineKind({
   title: "Shard",
   category: "data",
   role: "store",
+  tags: ["b-tree"],
   summary: "The primary for one shard of a database that is partitioned by key.",
   keywords: [
     "partition",

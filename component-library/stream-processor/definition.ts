@@ -47,6 +47,7 @@ export default defineKind({
   title: "Stream processor",
   category: "compute",
   role: "server",
+  tags: ["background", "stateless", "high-memory"],
   summary: "Continuously transforms, joins, and aggregates events.",
   keywords: ["etl", "window", "aggregation", "real-time analytics", "cep"],
   settings,

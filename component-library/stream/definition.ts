@@ -55,6 +55,7 @@ export default defineKind({
   title: "Stream",
   category: "messaging",
   role: "broker",
+  tags: ["high-memory"],
   summary: "An ordered, partitioned log that each consumer group reads independently.",
   keywords: ["event log", "event stream", "topic", "nats jetstream", "commit log", "event"],
   settings,

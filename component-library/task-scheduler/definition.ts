@@ -44,6 +44,7 @@ export default defineKind({
   title: "Task scheduler",
   category: "compute",
   role: "server",
+  tags: ["background"],
   summary: "Starts jobs on a schedule and dispatches them to workers.",
   keywords: ["scheduler", "cron", "crontab", "kubernetes cronjob", "periodic", "nightly", "timer"],
   settings,

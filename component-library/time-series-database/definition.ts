@@ -17,6 +17,7 @@ export default defineKind({
   title: "Time-series database",
   category: "data",
   role: "store",
+  tags: ["analytics"],
   summary: "Stores timestamped measurements for a retention period and serves range queries.",
   keywords: ["tsdb", "metrics", "prometheus"],
   settings,

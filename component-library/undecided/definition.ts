@@ -7,6 +7,7 @@ export default defineKind({
   title: "Plain box",
   category: "compute",
   role: "server",
+  tags: ["application"],
   summary: "A placeholder with no component type yet. It forwards requests and adds no latency.",
   keywords: ["undecided", "box", "rectangle", "component", "module", "placeholder", "unknown", "to be decided"],
   settings: v.object({}),

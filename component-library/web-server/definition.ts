@@ -33,6 +33,7 @@ export default defineKind({
   title: "Web server",
   category: "compute",
   role: "server",
+  tags: ["application", "stateless"],
   summary: "Serves pages and static files over HTTP, and forwards other requests to an application.",
   keywords: ["nginx", "caddy", "static files", "html", "web tier", "frontend server"],
   settings,

@@ -15,6 +15,7 @@ export default defineKind({
   title: "WebSocket gateway",
   category: "traffic",
   role: "server",
+  tags: ["application", "stateless"],
   summary: "Maintains long-lived client connections and relays their messages.",
   keywords: [
     "websocket",

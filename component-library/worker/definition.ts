@@ -34,6 +34,7 @@ export default defineKind({
   title: "Worker",
   category: "compute",
   role: "server",
+  tags: ["background", "stateless"],
   summary: "Processes messages or jobs in the background.",
   keywords: ["consumer", "background job", "batch", "processor", "job", "task", "lambda", "function"],
   settings,

@@ -77,8 +77,8 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "catalog",
-    files: /^component-library\/(?:(?:catalog|icons)(?:\.test)?|conformance\.test)\.ts$/,
-    mayImport: ["component-api", "component-types"],
+    files: /^component-library\/(?:(?:catalog|details|families|icons)(?:\.test)?|conformance\.test)\.ts$/,
+    mayImport: ["util", "component-api", "component-types"],
     testsMayImport: ["component-views"],
     isPure: true,
   },

@@ -1,3 +1,4 @@
+import { coordinatorKinds, fileKinds } from "#library/families.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { traitTexts } from "#src/analysis/inference/traits/trait-texts.ts";
 import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/analysis/inference/traits/traits.ts";
@@ -37,8 +38,8 @@ function nodeApplicability(design: Design, node: DesignNode): Record<TraitId<"no
     is("relational-database") &&
     (callees.some((callee) => !isAny(callee, "replica")) ||
       callers.some((caller) => caller && hasTrait(caller, "changeCapture")));
-  const isDatabase = is("store", "replica") && !is("object-storage", "file-storage", "block-storage");
-  const hasState = isDatabase || is("consensus-store", "lock-service", "service-registry", "configuration-store");
+  const isDatabase = is("store", "replica") && !is(...fileKinds);
+  const hasState = isDatabase || is(...coordinatorKinds);
   const readsDatabase = isCalledBy("relational-database") && !is("replica");
   const takesRequests = !is("source", "container");
   return {

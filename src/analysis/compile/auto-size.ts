@@ -15,35 +15,10 @@ import { hasAutoPartitions, maxPartitionsOf } from "./link/consumer-partitions.t
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { sizeAtLoad } from "./sizing-load.ts";
 
-/** Any instance of these component types can serve any request, so more instances add capacity. */
-const statelessKinds: ReadonlySet<string> = new Set([
-  "api-gateway",
-  "authentication-service",
-  "circuit-breaker",
-  "consistent-hash-ring",
-  "dns",
-  "firewall",
-  "forward-proxy",
-  "id-generator",
-  "load-balancer",
-  "nat-gateway",
-  "rate-limiter",
-  "reverse-proxy",
-  "saga-orchestrator",
-  "serverless-function",
-  "service",
-  "service-mesh-proxy",
-  "shard-router",
-  "stream-processor",
-  "web-server",
-  "websocket-gateway",
-  "worker",
-]);
-
 /** Whether the analysis chooses the node's instance count, overriding any count guessed from a product preset. */
 export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   const { guessed, settings } = node;
-  if (guessed === undefined || !statelessKinds.has(kind.id)) return false;
+  if (guessed === undefined || !kind.tags.includes("stateless")) return false;
   if (settings?.["instances"] !== undefined && !isGuessed(node, "instances")) return false;
   if (node.ranges?.["instances"] !== undefined || kind.check(settings).length > 0) return false;
   if (exceedsModelMemory(kind.resolve(settings))) return false;

@@ -44,16 +44,6 @@ type Step = (typeof steps)[number];
 /** One instance must handle twice the component's whole load, so that a guess never causes a capacity risk. */
 const maxUtilization = utilizationTarget / 2;
 
-/** The usual products of these types don't run well in less than 4 GB. */
-const memoryHungryKinds = [
-  "stream",
-  "stream-processor",
-  "search-index",
-  "wide-column-store",
-  "graph-database",
-  "data-warehouse",
-];
-
 /** A cache's key count is here because its hit ratio then follows from its memory. */
 const sizeSettings = [
   "machine",
@@ -215,7 +205,7 @@ function withSize(node: DesignNode, size: Settings): DesignNode {
 
 /** Returns the settings of a step's size, or null unless it's smaller and cheaper than the default. */
 function smallerSize(node: DesignNode, kind: ComponentKind, step: Step, vendor: Vendor): Settings | null {
-  if (step.memoryBytes < 4e9 && memoryHungryKinds.includes(kind.id)) return null;
+  if (step.memoryBytes < 4e9 && kind.tags.includes("high-memory")) return null;
   const hosting = kind.deployment(node.settings)?.hosting ?? usualHosting(node, kind, vendor);
   const { ramBytes } = userSettings(node);
   const machine = !ramBytes && hosting && comparableMachine(hosting, { ...step, vendor });

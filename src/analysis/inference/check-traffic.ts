@@ -1,3 +1,4 @@
+import { messageBrokerKinds } from "#library/families.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
@@ -241,7 +242,7 @@ function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
       hasCopies: services.length < edges.length,
     }));
   }
-  if (["queue", "stream", "pub-sub"].includes(node.kind))
+  if (messageBrokerKinds.has(node.kind))
     return node.outgoing.some((edge) => flows.some((flow) => uses(edge, flow)))
       ? []
       : problem("unconsumed", node, node.outgoing, flows);

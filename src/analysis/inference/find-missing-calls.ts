@@ -1,3 +1,4 @@
+import { queryStoreKinds } from "#library/families.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { isSubset, keyBy, maxOf, onlyItem } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -33,7 +34,7 @@ interface MissingCall extends Call {
 const maxComponents = 300;
 
 /** The types that usually hold logs, metrics, and traces. */
-const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
+const telemetryStores = new Set([...queryStoreKinds, "object-storage"]);
 
 /** Finds callers for the components that have none. `calls` lead from a broker to its consumers. */
 export function findMissingCalls(components: readonly Component[], calls: readonly Call[]): readonly MissingCall[] {
@@ -60,7 +61,7 @@ export function findMissingCalls(components: readonly Component[], calls: readon
     if (target.callers.length > 0 || target.kind === "task-scheduler") return [];
     const tool = toolsByTarget.get(target.id);
     // A tool can also watch the application's own database, if the application has no other.
-    const mayBeWatched = omitsAddresses && !telemetryStores.test(target.kind);
+    const mayBeWatched = omitsAddresses && !telemetryStores.has(target.kind);
     if (tool && isBackingService(target) && !mayBeWatched) return [];
     const downstream = reachableFrom([target], ({ targets }) => targets);
     const others = all.filter((node) => !downstream.has(node));

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { coordinatorKinds } from "#library/families.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 
 /**
@@ -7,17 +8,10 @@ import type { DesignNode } from "#src/core/design/document.ts";
  */
 export type OwnerFit = "usual" | "unusual" | "impossible";
 
-const coordinationStores: ReadonlySet<string> = new Set([
-  "configuration-store",
-  "consensus-store",
-  "lock-service",
-  "service-registry",
-]);
-
 export function storeFit({ kind: id }: DesignNode): OwnerFit {
   const kind = catalog.get(id);
   if (kind === undefined || kind.isContainer) return "impossible";
-  if (["data", "cache", "messaging"].includes(kind.category) || coordinationStores.has(id)) return "usual";
+  if (["data", "cache", "messaging"].includes(kind.category) || coordinatorKinds.has(id)) return "usual";
   // A rate limiter keeps counters, and DNS keeps records. Other routers only forward requests.
   return kind.role === "router" && id !== "rate-limiter" && id !== "dns" ? "impossible" : "unusual";
 }

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { coordinatorKinds, fileKinds, serviceHostKinds, telemetryKinds } from "#library/families.ts";
 import type { EdgeHints } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
@@ -196,7 +197,7 @@ export function isStore({ role }: SketchNode): boolean {
 
 /** Returns true for a database, cache, or broker. Only application code calls one, whereas any server has files and logs. */
 export function isBackingKind(kind: string): boolean {
-  if (/^(?:(?:object|file|block)-storage|log-pipeline)$/.test(kind)) return false;
+  if (fileKinds.has(kind) || telemetryKinds.has(kind)) return false;
   return /^(?:store|replica|broker)$/.test(roleOf(kind)) || /^(?:connection-pooler|shard-router|cache)$/.test(kind);
 }
 
@@ -224,29 +225,16 @@ export function isSync(edge: SketchEdge): boolean {
 }
 
 export function isTelemetrySink({ kind }: SketchNode): boolean {
-  return kind === "monitoring" || kind === "log-pipeline" || kind === "heartbeat-monitor";
+  return telemetryKinds.has(kind);
 }
 
 export function isCoordinator({ kind }: Pick<SketchNode, "kind">): boolean {
-  return (
-    kind === "consensus-store" ||
-    kind === "lock-service" ||
-    kind === "service-registry" ||
-    kind === "configuration-store"
-  );
+  return coordinatorKinds.has(kind);
 }
-
-const serviceKinds: ReadonlySet<string> = new Set([
-  "service",
-  "auto-scaling-group",
-  "web-server",
-  "serverless-function",
-  "worker",
-]);
 
 /** Returns true if the node runs application code. */
 export function isService({ kind }: SketchNode): boolean {
-  return serviceKinds.has(kind);
+  return serviceHostKinds.has(kind) || kind === "worker";
 }
 
 export const isConsumerKind = (kind: string): boolean => kind === "worker" || kind === "stream-processor";

@@ -1,18 +1,16 @@
 import { catalog } from "#library/catalog.ts";
+import { applicationKinds, backgroundKinds } from "#library/families.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 
 /** The position of a component on a request path, which decides the calls that make sense for it. */
 export type Tier = "client" | "router" | "frontend" | "app" | "worker" | "broker" | "store" | "platform" | "telemetry";
 
-const kindsByTier: readonly (readonly [Tier, RegExp])[] = [
-  ["client", /^client$/],
-  ["telemetry", /^(?:monitoring|log-pipeline)$/],
-  ["router", /^(?:reverse-proxy|load-balancer|api-gateway|cdn|firewall)$/],
-  ["worker", /^(?:worker|stream-processor|task-scheduler)$/],
-  [
-    "app",
-    /^(?:service|web-server|serverless-function|websocket-gateway|authentication-service|saga-orchestrator|auto-scaling-group|undecided)$/,
-  ],
+const kindsByTier: readonly (readonly [Tier, ReadonlySet<string>])[] = [
+  ["client", new Set(["client"])],
+  ["telemetry", new Set(["monitoring", "log-pipeline"])],
+  ["router", new Set(["reverse-proxy", "load-balancer", "api-gateway", "cdn", "firewall"])],
+  ["worker", backgroundKinds],
+  ["app", applicationKinds],
 ];
 
 export const frontendNames =
@@ -20,7 +18,7 @@ export const frontendNames =
 
 /** @param name tells a frontend from other applications */
 export function tierOfKind(kind: string, name = ""): Tier {
-  const tier = kindsByTier.find(([, pattern]) => pattern.test(kind))?.[0];
+  const tier = kindsByTier.find(([, kinds]) => kinds.has(kind))?.[0];
   if (tier === "app" && frontendNames.test(splitWords(name.slice(0, 200)).join(" "))) return "frontend";
   const { role, category } = catalog.get(kind) ?? {};
   if (tier !== undefined || role === "broker") return tier ?? "broker";

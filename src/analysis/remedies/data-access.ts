@@ -1,3 +1,4 @@
+import { queryStoreKinds } from "#library/families.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { storesBehind } from "#src/core/component-api/cache-aside.ts";
@@ -16,7 +17,7 @@ export function isUsageBilled({ settings }: ResolvedNode): boolean {
 
 /** Whether a data store answers searches and reports, as opposed to lookups by key. */
 export function isQueried({ kind }: ResolvedNode): boolean {
-  return ["search-index", "time-series-database", "data-warehouse"].includes(kind.id);
+  return queryStoreKinds.has(kind.id);
 }
 
 /** Whether a data store becomes a replicated cluster if you add nodes. */

@@ -1,3 +1,4 @@
+import { kindsWhere, queryStoreKinds } from "#library/families.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { sizeSettingsOf } from "#src/core/design/call-bytes.ts";
@@ -26,15 +27,7 @@ export const writerSettings = { instances: 2, concurrency: 4, capacityPerSecond:
 const batch = { size: 20, work: 5 };
 
 /** Databases that write a batch for less than its writes cost separately. */
-const batchKinds: ReadonlySet<string> = new Set([
-  "relational-database",
-  "shard",
-  "document-store",
-  "graph-database",
-  "search-index",
-  "time-series-database",
-  "data-warehouse",
-]);
+const batchKinds = kindsWhere(({ id, tags }) => tags.includes("b-tree") || queryStoreKinds.has(id));
 
 /** The writes that move behind a queue. */
 interface QueuedWrites {

@@ -121,7 +121,7 @@ function sizeAt(
 function maxServerBytes(node: ResolvedNode): number {
   if (node.kind.id === "document-store") return serverBytes.documents;
   // Columnar stores compress their data and are built for dense disks.
-  const isColumnar = node.kind.id === "time-series-database" || node.kind.id === "data-warehouse";
+  const isColumnar = node.kind.tags.includes("analytics");
   return hasSinglePrimary(node) || isColumnar ? serverBytes.other : serverBytes.clusterNode;
 }
 

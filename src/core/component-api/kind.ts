@@ -20,6 +20,7 @@ import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { ComponentCost, MonthlyUsage } from "./cost.ts";
 import type { Product, SettingValues, Work } from "./deployment/product.ts";
 import type { Deployment } from "./deployment/resolve-deployment.ts";
+import type { KindTag } from "./kind-tag.ts";
 import type { ManagedService } from "./managed-service.ts";
 import type { Partitioning } from "./partitioning.ts";
 import type { Pooling } from "./pooling.ts";
@@ -294,11 +295,14 @@ interface KindDescription {
   readonly summary: string;
   /** One or two sentences on why this type can't scale out. If set, capacity plans don't change the instance count. */
   readonly fixedInstances?: string;
+  /** Labels to suggest for a connection to this type. If omitted, the role decides. */
+  readonly callLabels?: readonly string[];
 }
 
 export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>, Settings = v.InferOutput<Schema>>
   extends Partial<TraitGetters<Settings>>,
     KindDescription {
+  readonly tags?: readonly KindTag[];
   /** Its targets are copies of each other unless their connections name different target groups. */
   readonly balancesTargets?: true;
   /** Background tint strength of a group, from 1 (lightest) to 3 (default). */
@@ -336,6 +340,7 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>,
 export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   /** Search keywords: those in the type's definition, followed by its names from `names/`. */
   readonly keywords: readonly string[];
+  readonly tags: readonly KindTag[];
   readonly version: number;
   readonly isContainer: boolean;
   readonly balancesTargets: boolean;

@@ -22,8 +22,6 @@ const pagesPerRead = { light: 1, typical: 5, heavy: 25 };
 const pageMs = { local: 0.1, network: 0.6 };
 /** PostgreSQL's page size, and its default `checkpoint_timeout`. */
 const [pageBytes, checkpointSeconds] = [8192, 300];
-/** These update B-tree pages in place. Log-structured stores only append. */
-const bTreeKinds = ["relational-database", "shard", "document-store", "graph-database"];
 
 /** Amounts per second, for all instances. */
 interface Usage {
@@ -152,7 +150,7 @@ function writeIops(
   { writes, records }: Pick<Usage, "writes" | "records">,
   disk: { readonly workingSetBytes: number; readonly missRatio: number; readonly operationMs: number },
 ): number {
-  const { newRecordRatio = 1, indexes = 0 } = bTreeKinds.includes(kind.id) ? settings : {};
+  const { newRecordRatio = 1, indexes = 0 } = kind.tags.includes("b-tree") ? settings : {};
   const touched = records * (1 - Number(newRecordRatio) + Number(indexes));
   const hotPages = disk.workingSetBytes / pageBytes;
   const dirtied = -hotPages * Math.expm1((-touched * checkpointSeconds) / hotPages) || 0;

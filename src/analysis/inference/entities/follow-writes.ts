@@ -1,3 +1,4 @@
+import { coordinatorKinds } from "#library/families.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
@@ -8,13 +9,7 @@ import { roleOf } from "../sketch.ts";
 // A compiled design traces the writes that a journey makes. A sketch also shows writes that no request makes, such as
 // those of a job that polls, so these functions read the connections as they're drawn.
 
-const kindsWithRecords: ReadonlySet<string> = new Set([
-  "monitoring",
-  "consensus-store",
-  "lock-service",
-  "service-registry",
-  "configuration-store",
-]);
+const kindsWithRecords: ReadonlySet<string> = new Set(["monitoring", ...coordinatorKinds]);
 
 function hasRole(design: Design, id: string, ...roles: readonly string[]): boolean {
   return roles.includes(roleOf(design.nodes.get(id)?.kind ?? "") ?? "");

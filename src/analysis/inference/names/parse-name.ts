@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { databaseKinds, kindsWhere, messageBrokerKinds, serviceHostKinds } from "#library/families.ts";
 import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { roleOf } from "../sketch.ts";
@@ -136,8 +137,8 @@ function decideSegments([head, ...qualifiers]: readonly Segment[]): NameEntry | 
  */
 function overridesHead(qualifier: NameEntry, head: NameEntry, matches: readonly NameMatch[]): boolean {
   if (matches.length > 1 || matches[0]?.isPlural === true) return false;
-  if (qualifier.kind === "read-replica") return databases.has(head.kind);
-  return head.kind === "client" && head.nameClass === "noun" && databases.has(qualifier.kind);
+  if (qualifier.kind === "read-replica") return databaseKinds.has(head.kind);
+  return head.kind === "client" && head.nameClass === "noun" && databaseKinds.has(qualifier.kind);
 }
 
 /** Returns the entry that determines a phrase's type. `matches` is in reverse word order. */
@@ -187,7 +188,7 @@ function decideUnit(unit: NameEntry, before: readonly NameMatch[]): NameEntry {
   // In "jobs replica" and "events shard", the plural names the stored data, not the type.
   if (before[0]?.text.endsWith("s") && owner.nameClass !== "product") return unit;
   const isDatabaseUnit = unit.kind === "read-replica" || unit.kind === "shard";
-  return isDatabaseUnit && (databases.has(owner.kind) || owner.kind === "shard") ? unit : owner;
+  return isDatabaseUnit && (databaseKinds.has(owner.kind) || owner.kind === "shard") ? unit : owner;
 }
 
 /**
@@ -223,11 +224,9 @@ function isServedBy(entry: NameEntry, { spelling }: NameEntry): boolean {
   return spelling === "server" && (isInfrastructure || entry.spelling === "database" || entry.kind === "worker");
 }
 
-const databases = wordSet(`relational-database document-store key-value-store wide-column-store graph-database
-  time-series-database data-warehouse search-index`);
-const dataStores = new Set([...databases, ...wordSet("cache read-replica shard object-storage file-storage")]);
-const brokers = wordSet("queue pub-sub stream dead-letter-queue");
-const runtimes = wordSet("service web-server serverless-function auto-scaling-group stream-processor");
+const dataStores = new Set([...databaseKinds, ...wordSet("cache read-replica shard object-storage file-storage")]);
+const brokers = new Set([...messageBrokerKinds, "dead-letter-queue"]);
+const runtimes = new Set([...serviceHostKinds, "stream-processor"]);
 
 /** Each pair lists the component types of generic words, then the product types that can override them. */
 const families: readonly (readonly [generics: ReadonlySet<string>, products: ReadonlySet<string>])[] = [
@@ -241,7 +240,7 @@ const families: readonly (readonly [generics: ReadonlySet<string>, products: Rea
       "api-gateway load-balancer reverse-proxy forward-proxy service-mesh-proxy shard-router connection-pooler websocket-gateway cdn serverless-function",
     ),
   ],
-  [wordSet("external-api"), wordSet("external-api payment-provider notification-provider authentication-service")],
+  [wordSet("external-api"), kindsWhere(({ id, role }) => role === "external" || id === "authentication-service")],
 ];
 
 function refines(product: NameEntry, generic: NameEntry, matches: readonly NameMatch[]): boolean {

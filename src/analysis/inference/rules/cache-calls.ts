@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { queryStoreKinds } from "#library/families.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
@@ -111,8 +112,6 @@ export function guessLookupsOfWrites({ node, calls, flows, hasReads, hasWrites }
   }
 }
 
-const sinkKinds: ReadonlySet<string> = new Set(["search-index", "data-warehouse", "time-series-database"]);
-
 /** A hit rate or a call on miss must have an effect: something reads the cache, and a hit saves a call. */
 export function guessLookup({ node, calls, hasReads }: Visit): void {
   const [lookup, second] = calls.filter(({ target }) => target.role === "cache");
@@ -141,7 +140,7 @@ export function guessLookup({ node, calls, hasReads }: Visit): void {
     const isUpdated = cache.incoming.length > 1 || userSettings(cache.record)["strategy"] !== undefined;
     if (isUpdated && misses.length === 0) return;
     // The write must still go somewhere, so a database is the cache's origin only if another call takes the write.
-    const store = sources.find(({ target }) => takesQueries(target) && !sinkKinds.has(target.kind));
+    const store = sources.find(({ target }) => takesQueries(target) && !queryStoreKinds.has(target.kind));
     const isWrittenElsewhere = others.some(
       (edge) => edge !== store && (edge.target.role === "broker" || takesQueries(edge.target)),
     );

@@ -1,3 +1,4 @@
+import { analyticsKinds } from "#library/families.ts";
 import { guess, hasExplicitShare, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { jobs, periodOf } from "./background-calls.ts";
@@ -45,7 +46,7 @@ function isAggregate({ source, target, label }: SketchEdge): boolean {
 
 const archives = tokenize("archive lake lakehouse datalake backup cold glacier parquet iceberg hdfs log");
 
-const loadsInBulk = ({ kind }: SketchNode): boolean => kind === "data-warehouse" || kind === "time-series-database";
+const loadsInBulk = ({ kind }: SketchNode): boolean => analyticsKinds.has(kind);
 
 function isBulkLoad({ source, target }: SketchEdge): boolean {
   // One run of a scheduled job is already a batch.

@@ -1,3 +1,4 @@
+import { queryStoreKinds } from "#library/families.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
@@ -113,14 +114,14 @@ export function isOnRequestPath(edge: SketchEdge): boolean {
   );
 }
 
-const bulkKinds = /^(?:object-storage|data-warehouse|time-series-database|search-index)$/;
+const bulkKinds = new Set([...queryStoreKinds, "object-storage"]);
 
 /** An event source's batches save invocations, but not the calls that the function makes for each record. */
 export function guessCallsPerRecord({ node: { kind, incoming }, calls, hasReads }: Visit): void {
   const [trigger, another] = incoming;
   const size = Number(trigger?.record.imported?.["batch"] && trigger.values.get("batch"));
   if (kind !== "serverless-function" || another || hasReads || !(size > 1)) return;
-  for (const edge of calls.filter((each) => isPossibleCall(each) && !bulkKinds.test(each.target.kind))) {
+  for (const edge of calls.filter((each) => isPossibleCall(each) && !bulkKinds.has(each.target.kind))) {
     const perRecord = edge.values.get("calls") ?? 1;
     if (typeof perRecord !== "number") continue;
     retract(edge, "calls");

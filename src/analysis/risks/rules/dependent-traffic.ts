@@ -2,13 +2,6 @@ import { requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 
-export const coordinatorKinds: ReadonlySet<string> = new Set([
-  "consensus-store",
-  "configuration-store",
-  "service-registry",
-  "lock-service",
-]);
-
 /** Whether the caller waits for this call and fails if it fails. */
 export function isRequiredCall({ mode, optional, condition }: CallFacts): boolean {
   return mode === "synchronous" && !optional && condition !== "fallback";

@@ -1,3 +1,4 @@
+import { coordinatorKinds } from "#library/families.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { isPooler } from "#src/core/component-api/rules/connection-pools.ts";
 import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
@@ -6,7 +7,7 @@ import type { Fix } from "#src/core/results/finding.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
-import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
+import { dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
 
 /** All monitoring is self-hosted and needs a coordinator, data store, zone, or region that user requests also need. */
 export const monitoringRule: StructuralRule = {

@@ -1,11 +1,9 @@
+import { messageBrokerKinds } from "#library/families.ts";
 import { consumersOf } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { degrades, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
-
-/** A dead-letter queue or a log pipeline can be the end of a flow, so those brokers aren't checked. */
-const deliveringKinds: ReadonlySet<string> = new Set(["queue", "stream", "pub-sub"]);
 
 /** A queue, stream, or topic receives messages and has no connection to a consumer. */
 export const noConsumerRule = nodeRule({
@@ -16,7 +14,7 @@ export const noConsumerRule = nodeRule({
   check(node) {
     const { id, name, kind, metrics, callers } = node;
     const isWritten = callers.some(({ mode, callsPerSecond }) => mode !== "replication" && callsPerSecond > 0);
-    if (!deliveringKinds.has(kind) || !isWritten || consumersOf(node).length > 0) return null;
+    if (!messageBrokerKinds.has(kind) || !isWritten || consumersOf(node).length > 0) return null;
     // A managed topic can deliver straight to phones, mailboxes, and webhooks, and it stores no backlog.
     if (kind === "pub-sub" && isManaged(node)) return null;
     // A mirror delivers the messages if it has consumers.

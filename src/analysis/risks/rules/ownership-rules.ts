@@ -1,3 +1,4 @@
+import { databaseKinds, kindsWhere, messageBrokerKinds, queryStoreKinds } from "#library/families.ts";
 import { entitiesAt } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
@@ -14,15 +15,13 @@ import type { StructuralFinding, StructuralRule, StructureContext } from "../eva
 import { nodeRule } from "../evaluation/structural-rule.ts";
 import { entityDualWrites } from "./entity-rules.ts";
 
-const databaseKinds: ReadonlySet<string> = new Set([
-  "relational-database",
-  "document-store",
-  "graph-database",
-  "wide-column-store",
-]);
+/** Databases that are a system of record. A key-value store often has only sessions or counters. */
+const recordKinds = kindsWhere(
+  ({ id }) => databaseKinds.has(id) && !queryStoreKinds.has(id) && id !== "key-value-store",
+);
 
 /** Component types that must stay in sync with a database. Files, logs, and counters don't have to. */
-const derivedDataKinds: ReadonlySet<string> = new Set(["search-index", "queue", "stream", "pub-sub"]);
+const derivedDataKinds: ReadonlySet<string> = new Set(["search-index", ...messageBrokerKinds]);
 
 /** Returns the indexes of the journeys that write through this call. Fallback calls don't count. */
 function writingJourneysOf(
@@ -67,7 +66,7 @@ export const sharedDatabase = nodeRule({
   category: "coupling",
   harm: "hygiene",
   source: "Newman 2021, Building Microservices, ch. 2: common coupling (citation not verified).",
-  appliesTo: ({ kind }) => databaseKinds.has(kind),
+  appliesTo: ({ kind }) => recordKinds.has(kind),
   check(node, context) {
     const calls = clientCallsOf(node).filter(
       (call) => applicationServers.has(call.from.kind) && call.callsPerSecond > 0 && isWriteCall(context, call),
@@ -91,7 +90,7 @@ export const sharedDatabase = nodeRule({
 
 /** Detects a job queue whose workers use the same database. It contains pending work rather than duplicated data. */
 function jobQueueEvidence(...calls: readonly CallFacts[]): { readonly jobsPerSecond?: number } {
-  const isWritten = (store: NodeFacts) => databaseKinds.has(store.kind) && calls.some(({ to }) => to === store);
+  const isWritten = (store: NodeFacts) => recordKinds.has(store.kind) && calls.some(({ to }) => to === store);
   const jobs = calls.find(
     ({ to }) =>
       to.kind === "queue" &&
@@ -110,7 +109,7 @@ interface DualWrite {
 function updatesRecords({ to, calls, condition }: CallFacts): boolean {
   // A call to a search index for a fraction of all requests is a query.
   if (to.kind === "search-index" && typeof calls === "number" && calls < 1 && condition !== "write") return false;
-  return to.settings["managedService"] === "dynamodb" || databaseKinds.has(to.kind) || derivedDataKinds.has(to.kind);
+  return to.settings["managedService"] === "dynamodb" || recordKinds.has(to.kind) || derivedDataKinds.has(to.kind);
 }
 
 /** Whether a consumer fills a cache that other services read, and that they can't refill from a database. */
@@ -137,7 +136,7 @@ function findDualWrite(context: StructureContext, node: NodeFacts): DualWrite | 
       // The entities decide whether two such stores have the same data. An event is usually about the last write to a
       // database, rather than to an index or a lookup table.
       const rivals = isKnown(call.to) ? [...targets.keys()].filter(isKnown) : [];
-      if (!databaseKinds.has(call.to.kind) && rivals.some((rival) => databaseKinds.has(rival.kind))) continue;
+      if (!recordKinds.has(call.to.kind) && rivals.some((rival) => recordKinds.has(rival.kind))) continue;
       for (const rival of rivals) targets.delete(rival);
       byJourney.set(journey, targets.set(call.to, call));
     }

@@ -1,3 +1,4 @@
+import { telemetryKinds } from "#library/families.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
@@ -61,8 +62,6 @@ export const prematureIngress: StructuralRule = {
  */
 const strictSlo = 0.9999;
 
-const monitoringKinds: ReadonlySet<string> = new Set(["monitoring", "heartbeat-monitor", "log-pipeline"]);
-
 /** An availability SLO is 99.99% or higher, but the design has no monitoring component. */
 export const noMonitoring: StructuralRule = {
   id: "structure.not-watched",
@@ -72,7 +71,7 @@ export const noMonitoring: StructuralRule = {
     "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems (citation not verified).",
   check: ({ design: { nodes, journeys, requirements } }) => {
     const target = maxOf(journeys, ({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0);
-    if (target < strictSlo || nodes.some(({ kind }) => monitoringKinds.has(kind))) return [];
+    if (target < strictSlo || nodes.some(({ kind }) => telemetryKinds.has(kind))) return [];
     const allowedMs = downtimeMinutes(target) * 60_000;
     return [
       {

@@ -1,3 +1,4 @@
+import { coordinatorKinds } from "#library/families.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged } from "#src/core/component-api/rules/node-queries.ts";
@@ -5,7 +6,7 @@ import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
-import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
+import { dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
 
 /**
  * More than half of all requests need one self-hosted registry, configuration store, lock service, consensus store, or

@@ -3,17 +3,6 @@ import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 
-/** Typical operation names for non-SQL data stores, by kind. */
-const operationsByKind: Readonly<Record<string, readonly string[]>> = {
-  "block-storage": ["read", "write"],
-  "document-store": ["find", "insert"],
-  "file-storage": ["read", "write"],
-  "graph-database": ["traverse", "insert"],
-  "key-value-store": ["GET", "PUT"],
-  "object-storage": ["GET", "PUT"],
-  "search-index": ["search", "index"],
-};
-
 /** Suggests labels for an edge based on the kinds of its source and target. */
 export function suggestEdgeLabels(design: Design, { source, target }: DesignEdge): readonly string[] {
   const kindOf = (id: string) => kindOfNode(design, catalog, id);
@@ -21,8 +10,7 @@ export function suggestEdgeLabels(design: Design, { source, target }: DesignEdge
   if (to?.role === "broker") return ["publish"];
   if (from?.role === "broker") return ["consume"];
   if (to === undefined) return [];
-  const operations = operationsByKind[to.id];
-  if (operations !== undefined) return operations;
+  if (to.callLabels !== undefined) return to.callLabels;
   if (isStoreRole(to.role)) return ["SELECT", "INSERT"];
   if (to.category === "cache" && to.role === "cache") return ["GET", "SET"];
   return ["GET", "POST", "gRPC"];

@@ -1,3 +1,4 @@
+import { messageBrokerKinds } from "#library/families.ts";
 import { subjectOf } from "#src/analysis/inference/find-missing-calls.ts";
 import { hasTier, isApplication, isBackingService, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
@@ -20,10 +21,10 @@ import {
 } from "./workload.ts";
 
 /** Stand-ins for an unknown product, with the variable names and component types that match them. */
-const genericProducts: readonly (readonly [product: string, names: RegExp, kinds: RegExp])[] = [
-  ["object storage", bucketNames, /^object-storage$/],
-  ["database", /(?:^|_)(?:db|database|datasource)(?:_|$)/, /^(?:relational-database|document-store)$/],
-  ["queue", queueNames, /^(?:queue|stream|pub-sub)$/],
+const genericProducts: readonly (readonly [product: string, names: RegExp, kinds: readonly string[]])[] = [
+  ["object storage", bucketNames, ["object-storage"]],
+  ["database", /(?:^|_)(?:db|database|datasource)(?:_|$)/, ["relational-database", "document-store"]],
+  ["queue", queueNames, [...messageBrokerKinds]],
 ];
 
 /** Falls back to the variable's name, as in MYSQL_HOST. The product of DB_HOST is "database". */
@@ -36,7 +37,7 @@ function productOfVariable({ address, variable: { name } }: UnresolvedAddress): 
 
 const productNamesOf = ({ product, kind = "" }: Workload): (string | undefined)[] => [
   product,
-  genericProducts.find(([, , kinds]) => kinds.test(kind))?.[0],
+  genericProducts.find(([, , kinds]) => kinds.includes(kind))?.[0],
 ];
 
 /** Returns the payment, messaging, or AI provider that a variable such as STRIPE_SECRET_KEY is for. */

@@ -1,3 +1,4 @@
+import { analyticsKinds, messageBrokerKinds } from "#library/families.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { mapJourneys } from "./map-design.ts";
@@ -9,9 +10,9 @@ const kindsByRole: Readonly<Partial<Record<SharedRoleId, readonly string[]>>> = 
   cache: ["cache"],
   "blob-store": ["object-storage", "file-storage"],
   "search-index": ["search-index"],
-  "analytics-store": ["data-warehouse", "time-series-database"],
-  queue: ["queue", "stream", "pub-sub"],
-  worker: ["queue", "stream", "pub-sub"],
+  "analytics-store": [...analyticsKinds],
+  queue: [...messageBrokerKinds],
+  worker: [...messageBrokerKinds],
   "connection-holder": ["websocket-gateway"],
   "payment-provider": ["payment-provider", "external-api"],
   "notification-provider": ["notification-provider"],

@@ -1,3 +1,13 @@
+import {
+  analyticsKinds,
+  applicationKinds,
+  backgroundKinds,
+  coordinatorKinds,
+  databaseKinds,
+  fileKinds,
+  kindsWhere,
+  messageBrokerKinds,
+} from "#library/families.ts";
 import { isNamedLike } from "#src/analysis/inference/names/role-hints.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
@@ -16,8 +26,11 @@ interface SharedRole {
 }
 
 function ofKind(kinds: string): NodeTest {
-  const ids = new Set(kinds.split(" "));
-  return ({ kind }) => ids.has(kind);
+  return inFamily(new Set(kinds.split(" ")));
+}
+
+function inFamily(kinds: ReadonlySet<string>): NodeTest {
+  return ({ kind }) => kinds.has(kind);
 }
 
 function withTrait(trait: TraitId<"nodes">, isEligible: NodeTest): NodeTest {
@@ -29,9 +42,7 @@ const anyOf =
   (node, design) =>
     tests.some((test) => test(node, design));
 
-const isService = ofKind(
-  "service web-server auto-scaling-group serverless-function worker stream-processor websocket-gateway saga-orchestrator authentication-service task-scheduler undecided",
-);
+const isService = anyOf(inFamily(applicationKinds), inFamily(backgroundKinds));
 const handlesRequests: NodeTest = (node) => categoryOf(node) === "server" || categoryOf(node) === "router";
 const isRelational = ofKind("relational-database shard read-replica");
 /** An in-memory product loses acknowledged writes in a failover, unless it's set up not to. */
@@ -40,9 +51,10 @@ const durable =
   (test: NodeTest): NodeTest =>
   (node, design) =>
     test(node, design) && !isInMemory(node, design);
-const isDatabase = durable(
-  anyOf(isRelational, ofKind("document-store wide-column-store key-value-store graph-database time-series-database")),
-);
+/** A search index and a warehouse have only copies of other databases' data. */
+const isPrimaryStore: NodeTest = ({ kind }) =>
+  databaseKinds.has(kind) && kind !== "search-index" && kind !== "data-warehouse";
+const isDatabase = durable(anyOf(isRelational, isPrimaryStore));
 
 /** Application code runs in the background if a broker, a change stream, or an async call feeds it, or nothing does. */
 function runsInBackground(node: DesignNode, design: Design): boolean {
@@ -133,7 +145,7 @@ const role = (name: string, ...tests: readonly NodeTest[]): SharedRole => ({ nam
 
 export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
   service: role("service", isService),
-  worker: role("background worker", ofKind("worker stream-processor task-scheduler"), runsInBackground),
+  worker: role("background worker", inFamily(backgroundKinds), runsInBackground),
   "connection-holder": role(
     "server for persistent connections",
     ofKind("websocket-gateway"),
@@ -152,7 +164,7 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
   "circuit-breaker": role("circuit breaker or timeout", ofKind("circuit-breaker service-mesh-proxy"), guardsCall),
   cache: role(
     "cache",
-    ofKind("cache query-cache materialised-view client-side-cache bloom-filter"),
+    inFamily(kindsWhere(({ category }) => category === "cache")),
     withTrait("caches", ofKind("reverse-proxy forward-proxy key-value-store")),
     (node) => hasTrait(node, "inMemory") && (categoryOf(node) === "store" || node.kind === "lock-service"),
     (node) => node.kind === "reverse-proxy" && Number(node.settings?.["hitRatio"]) > 0,
@@ -168,16 +180,13 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
     "partitioned database",
     (node, design) => isDatabase(node, design) && isPartitioned(node, design),
   ),
-  "blob-store": role("object storage", ofKind("object-storage file-storage block-storage")),
+  "blob-store": role("object storage", inFamily(fileKinds)),
   "search-index": role("search index", (node) => node.kind === "search-index" && !hasTrait(node, "vectorSearch")),
-  "analytics-store": role("analytics database", ofKind("data-warehouse time-series-database")),
+  "analytics-store": role("analytics database", inFamily(analyticsKinds)),
   "graph-store": role("graph database", ofKind("graph-database")),
-  queue: role("queue or stream", ofKind("queue stream pub-sub log-pipeline")),
+  queue: role("queue or stream", inFamily(messageBrokerKinds), ofKind("log-pipeline")),
   "dead-letter-queue": role("dead-letter queue", ofKind("dead-letter-queue")),
-  coordinator: role(
-    "coordination service",
-    durable(ofKind("consensus-store lock-service service-registry configuration-store")),
-  ),
+  coordinator: role("coordination service", durable(inFamily(coordinatorKinds))),
   monitor: role(
     "monitor",
     ofKind("monitoring heartbeat-monitor"),

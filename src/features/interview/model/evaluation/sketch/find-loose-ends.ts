@@ -1,3 +1,4 @@
+import { messageBrokerKinds } from "#library/families.ts";
 import { needsTarget } from "#src/analysis/inference/check-traffic.ts";
 import { holdsData, isFed } from "#src/analysis/inference/entities/follow-writes.ts";
 import { hasPurposeInName, isRead, statesOtherPurpose } from "#src/analysis/inference/names/role-hints.ts";
@@ -38,11 +39,7 @@ export function findLooseEnds(design: Design, { expects, roles = [] }: Question,
     const flaw = (found: string, advice: string): readonly Flaw[] => [
       { rule: flawRules.looseEnd, nodes: [id], found, advice, cause: `loose ${id}` },
     ];
-    if (
-      ["queue", "stream", "pub-sub"].includes(node.kind) &&
-      !isOn(syncReads, id) &&
-      !mayHaveConsumer(design, node, writes)
-    )
+    if (messageBrokerKinds.has(node.kind) && !isOn(syncReads, id) && !mayHaveConsumer(design, node, writes))
       return flaw(
         `Nothing consumes the messages in ${name}`,
         `Connect ${name} to the worker or service that processes them.`,

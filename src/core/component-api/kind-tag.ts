@@ -1,0 +1,11 @@
+/** A fact about a component type that its role and category don't imply. Other code tests a tag instead of listing IDs. */
+export type KindTag =
+  | "files" // A store of files or blocks. Every other store is a database.
+  | "analytics" // A columnar database that loads in bulk and answers reports.
+  | "b-tree" // A database that updates pages in place. A log-structured one only appends.
+  | "coordinator" // Stores locks, leases, membership, or configuration for other components.
+  | "telemetry" // Receives metrics, logs, or heartbeats.
+  | "application" // Serves requests with the team's own code.
+  | "background" // Runs the team's own code on messages or a schedule.
+  | "stateless" // Any instance can serve any request, so a sketch's instance count is auto-sized.
+  | "high-memory"; // Its usual products don't run well in less than 4 GB.
