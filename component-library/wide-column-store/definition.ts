@@ -28,7 +28,7 @@ export default defineKind({
   title: "Wide-column store",
   category: "data",
   role: "store",
-  tags: ["high-memory"],
+  tags: ["distributed", "high-memory"],
   summary: "Replicates wide rows across many nodes, with quorum reads and writes.",
   keywords: ["nosql", "column family", "columnar", "quorum", "consistency level"],
   settings,

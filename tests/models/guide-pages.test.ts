@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { detailsOf } from "#library/details.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { findPagesForKind, guidePages } from "#src/features/guide/model/contents.ts";
 import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
@@ -14,7 +15,7 @@ const settings = [...[...catalog.values()].flatMap((kind) => kind.form), ...Obje
 );
 
 test.each(guidePages)("$id references only component types, settings, templates, and pages that exist", (page) => {
-  for (const kind of [...(page.kinds ?? []), ...(page.relatedKinds ?? [])]) expect(catalog.has(kind), kind).toBe(true);
+  for (const kind of page.kinds ?? []) expect(catalog.has(kind), kind).toBe(true);
   for (const id of page.templates ?? []) expect(templates.map((template) => template.id)).toContain(id);
   for (const [, title] of page.modelingTips?.matchAll(/“(.*?)”/g) ?? []) expect(settings).toContain(title);
   if (page.experiment !== undefined) expect(["all", ...Object.keys(optimizations)]).toContain(page.experiment);
@@ -36,6 +37,11 @@ test("every component type except the generic ones has a page", () => {
     "client",
     "undecided",
   ]);
+});
+
+test("every page that a component type's details name exists", () => {
+  const named = [...catalog.keys()].flatMap((kind) => detailsOf(kind).guidePages ?? []);
+  expect(named.filter((id) => !ids.includes(id))).toEqual([]);
 });
 
 test("every template appears on a page", () => {

@@ -3,6 +3,7 @@ export type KindTag =
   | "files" // A store of files or blocks. Every other store is a database.
   | "analytics" // A columnar database that loads in bulk and answers reports.
   | "b-tree" // A database that updates pages in place. A log-structured one only appends.
+  | "distributed" // A database that partitions and replicates its data by default.
   | "coordinator" // Stores locks, leases, membership, or configuration for other components.
   | "telemetry" // Receives metrics, logs, or heartbeats.
   | "application" // Serves requests with the team's own code.

@@ -1,3 +1,4 @@
+import { detailsOf } from "#library/details.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
@@ -34,30 +35,6 @@ const commonGroups: ReadonlySet<string> = new Set([
   "Managed service",
 ]);
 
-/** Types whose first settings aren't the ones that users change first. */
-const ownSettingsByKind: Readonly<Record<string, readonly string[]>> = {
-  cache: ["hitRatio", "strategy"],
-  cdn: ["hitRatio", "filling"],
-  "client-side-cache": ["hitRatio"],
-  "forward-proxy": ["hitRatio"],
-  "reverse-proxy": ["hitRatio"],
-  "query-cache": ["hitRatio", "invalidatedPerWrite"],
-  "key-value-store": [],
-  "block-storage": ["throughputBytesPerSecond"],
-  "file-storage": ["throughputBytesPerSecond"],
-  "wide-column-store": ["writeQuorum", "readQuorum"],
-  "object-storage": ["promisedAvailability"],
-  "search-index": [],
-  "serverless-function": ["concurrency", "memoryBytes", "coldStartMs"],
-  service: ["latencyMs", "maxInstances"],
-  "web-server": ["latencyMs", "maxInstances"],
-  worker: ["latencyMs", "concurrency", "batchSize"],
-  queue: ["deliveryGuarantee", "maxMessages"],
-  "pub-sub": ["deliveryGuarantee"],
-  stream: ["retentionHours"],
-  "api-gateway": ["rateLimitPerSecond"],
-};
-
 /** Returns the few settings that the inspector shows without a search, in order. */
 export function mainSettingsOf(kind: ComponentKind, settings: Settings | undefined): readonly string[] {
   const has = (name: string): boolean => kind.form.some((field) => field.name === name);
@@ -82,7 +59,7 @@ function candidatesOf(kind: ComponentKind, settings: Settings | undefined): read
   if (kind.isContainer) return [...basic.map(({ name }) => name), "zones"];
   const own =
     shards === undefined
-      ? (ownSettingsByKind[kind.id] ??
+      ? (detailsOf(kind.id).mainSettings ??
         basic
           .filter(({ name, group }) => !commonGroups.has(group) && !countSettings.includes(name))
           .slice(0, 2)

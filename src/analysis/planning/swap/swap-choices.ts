@@ -1,3 +1,4 @@
+import { detailsOf } from "#library/details.ts";
 import { productsInName, productsOf } from "#src/analysis/appearance/products-of.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import {
@@ -34,31 +35,6 @@ interface SwapChoice {
   readonly detail: string;
 }
 
-const databases =
-  "DynamoDB, PostgreSQL, MySQL, Amazon Aurora, Amazon RDS, Cloud SQL, CockroachDB, Google Cloud Spanner, MongoDB, Cosmos DB, Firestore, Cassandra, ScyllaDB, Bigtable";
-
-/** The products that teams usually weigh, by component type, most common first. Others can be typed. */
-const alternatives: Readonly<Record<string, string>> = {
-  "relational-database": databases,
-  "document-store": `PostgreSQL, Amazon DocumentDB, ${databases}`,
-  "key-value-store": `${databases}, Redis, MemoryDB`,
-  "wide-column-store": `DynamoDB, ScyllaDB, Cassandra, Amazon Keyspaces, ${databases}`,
-  "graph-database": "Amazon Neptune, Neo4j, PostgreSQL",
-  "time-series-database": "TimescaleDB, InfluxDB, VictoriaMetrics, Amazon Timestream, ClickHouse",
-  "data-warehouse": "ClickHouse, BigQuery, Snowflake, Amazon Redshift, Amazon Athena",
-  "search-index": "Amazon OpenSearch, Elasticsearch, OpenSearch, Solr, Typesense, Meilisearch, Algolia",
-  "object-storage": "Amazon S3, Google Cloud Storage, Azure Blob Storage, MinIO",
-  cache: "Memcached, Redis, Valkey, Dragonfly, Hazelcast, ElastiCache, Memorystore",
-  queue: "Amazon SQS, Kafka, SQS FIFO, RabbitMQ, RabbitMQ quorum queue, Azure Service Bus, Amazon Kinesis",
-  stream: "Amazon Kinesis, Kafka, Amazon MSK, Redpanda, Pulsar, Event Hubs, Amazon SQS, RabbitMQ",
-  "pub-sub": "Kafka, Amazon SNS, Google Pub/Sub, EventBridge, NATS",
-  service: "AWS Lambda, Go, Node.js, Spring Boot, ASP.NET, Django, FastAPI, Ruby on Rails",
-  "serverless-function": "Node.js, Go, Spring Boot, AWS Lambda, Cloud Run, Azure Functions",
-  "load-balancer": "ALB, NLB, HAProxy, Envoy",
-  "api-gateway": "Amazon API Gateway, Kong, Apigee, Tyk",
-  "consensus-store": "etcd, ZooKeeper, Consul",
-};
-
 /** Lists products, their other capacity modes, and then machines. The first is the default. */
 export function swapChoices(design: Design, catalog: Catalog, id: string): readonly SwapChoice[] {
   const node = design.nodes.get(id);
@@ -93,7 +69,7 @@ export function swapChoices(design: Design, catalog: Catalog, id: string): reado
 function alternativesOf({ settings }: DesignNode, kind: ComponentKind): string {
   const { model, productId } = kind.resolve(settings);
   if (String(productId).includes("vector")) return "pgvector, Qdrant, Pinecone";
-  return model || kind.deployment(settings)?.machine?.gpu ? "" : (alternatives[kind.id] ?? "");
+  return model || kind.deployment(settings)?.machine?.gpu ? "" : (detailsOf(kind.id).alternatives ?? "");
 }
 
 /** Lists the usual machines from half to twice the size, with the next size of the same family first. */

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { detailsOf } from "#library/details.ts";
 import { findById } from "#src/core/util/collections.ts";
 import caching from "./chapters/caching.json" with { type: "json" };
 import consistency from "./chapters/consistency.json" with { type: "json" };
@@ -43,7 +44,8 @@ export function findGuidePage(id: string | null): GuidePage | undefined {
 }
 
 export function findPagesForKind(kind: string): readonly GuidePage[] {
-  return guidePages.filter(({ kinds, relatedKinds }) => kinds?.includes(kind) || relatedKinds?.includes(kind));
+  const related = detailsOf(kind).guidePages ?? [];
+  return guidePages.filter(({ id, kinds }) => kinds?.includes(kind) || related.includes(id));
 }
 
 export const selectionPages = guidePages.filter(({ blocks }) => blocks.some(({ type }) => type === "choice"));

@@ -41,8 +41,6 @@ const pageSchema = v.strictObject({
    * to add one of the first type.
    */
   kinds: v.exactOptional(texts),
-  /** Other component types whose reference pages link to this page. */
-  relatedKinds: v.exactOptional(texts),
   /** The optimization to test on the open design. */
   experiment: v.exactOptional(idOf<ExperimentOptions["remedy"]>()),
   blocks: v.array(blockSchema),

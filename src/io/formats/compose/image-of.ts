@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { detailsOf } from "#library/details.ts";
 import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { matchRow, type PatternTable } from "../../import/collections.ts";
@@ -28,37 +29,6 @@ const imagesByProduct: PatternTable = [
   [/consul/i, "hashicorp/consul"],
 ];
 
-const imagesByKind: ReadonlyMap<string, string> = new Map([
-  ["api-gateway", "kong"],
-  ["cache", "redis"],
-  ["configuration-store", "zookeeper"],
-  ["consensus-store", "zookeeper"],
-  ["data-warehouse", "clickhouse/clickhouse-server"],
-  ["dead-letter-queue", "rabbitmq"],
-  ["document-store", "mongo"],
-  ["graph-database", "neo4j"],
-  ["key-value-store", "redis"],
-  ["load-balancer", "haproxy"],
-  ["lock-service", "zookeeper"],
-  ["monitoring", "prom/prometheus"],
-  ["object-storage", "chrislusf/seaweedfs"],
-  ["pub-sub", "nats"],
-  ["query-cache", "redis"],
-  ["queue", "rabbitmq"],
-  ["read-replica", "postgres"],
-  ["relational-database", "postgres"],
-  ["reverse-proxy", "nginx"],
-  ["search-index", "opensearchproject/opensearch"],
-  ["secrets-store", "hashicorp/vault"],
-  ["service-registry", "hashicorp/consul"],
-  ["shard", "postgres"],
-  ["stream", "apache/kafka"],
-  ["stream-processor", "flink"],
-  ["time-series-database", "influxdb"],
-  ["web-server", "nginx"],
-  ["wide-column-store", "cassandra"],
-]);
-
 /**
  * Returns a Docker Hub image that can stand in for a component locally, or undefined if it runs the user's own code.
  *
@@ -68,5 +38,5 @@ export function imageOf(node: DesignNode, primary?: DesignNode): string | undefi
   if (node.kind === "read-replica" && primary !== undefined) return imageOf(primary);
   const kind = catalog.get(node.kind);
   const [product = ""] = kind === undefined ? [] : productsOf(node, kind);
-  return matchRow(imagesByProduct, product) ?? imagesByKind.get(node.kind);
+  return matchRow(imagesByProduct, product) ?? detailsOf(node.kind).image;
 }

@@ -103,7 +103,7 @@ function guardsCall(node: DesignNode, design: Design): boolean {
 
 /** Databases that partition and replicate their data without being told to. */
 export const isDistributedDatabase: NodeTest = anyOf(
-  durable(ofKind("wide-column-store key-value-store")),
+  durable(inFamily(kindsWhere(({ tags }) => tags.includes("distributed")))),
   withTrait("distributed", isDatabase),
   // An interviewer takes a generic NoSQL database to scale out.
   (node) => node.kind === "document-store" && node.product === undefined && isGuessed(node, "kind"),

@@ -1,3 +1,4 @@
+import { detailsOf } from "#library/details.ts";
 import { isFed } from "#src/analysis/inference/entities/follow-writes.ts";
 import { hasPurpose, statesOtherPurpose } from "#src/analysis/inference/names/role-hints.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
@@ -10,21 +11,6 @@ import { categoryOf, sourcesOf } from "../node-queries.ts";
 import { namedForRole } from "../roles/match-roles.ts";
 import { fillsAny, isSharedRole } from "../roles/shared-roles.ts";
 import type { Confirmations, UnneededComponent } from "../sketch-reading.ts";
-
-/** The component types that solve one specific problem, with the requirement that would justify each. */
-const specializedKinds: ReadonlyMap<string, string> = new Map([
-  ["cdn", "no response can be shared between users"],
-  ["websocket-gateway", "nothing has to be pushed to clients"],
-  ["object-storage", "the requirements have no files to store"],
-  ["search-index", "the requirements have no search"],
-  ["data-warehouse", "the requirements have no analytics"],
-  ["time-series-database", "the requirements have no time series"],
-  ["graph-database", "the requirements have no graph queries"],
-  ["consensus-store", "nothing needs a leader or a distributed lock"],
-  ["lock-service", "nothing needs a leader or a distributed lock"],
-  ["payment-provider", "the requirements have no payments"],
-  ["notification-provider", "the requirements have no notifications"],
-]);
 
 /** An interviewer accepts a few additions beyond the requirements if the candidate says what they're for. */
 const maxExplainedAdditions = 2;
@@ -64,7 +50,7 @@ export function findUnneeded(
       : [];
   const additions = open.filter(
     (node) =>
-      specializedKinds.has(node.kind) &&
+      detailsOf(node.kind).unneededReason !== undefined &&
       !fillsAny(design, node, ["cache"]) &&
       !fillsAny(design, node, expectedRolesOf({ ...question, extras: extrasFor(node) })) &&
       // A vector index fills no role, but a question that allows a search index allows it too.
@@ -79,7 +65,7 @@ export function findUnneeded(
     .filter((node) => categoryOf(node) === "external" || hasPurpose(design, node))
     .slice(0, storeKinds.size > maxStoreKinds ? 0 : maxExplainedAdditions);
   for (const node of additions)
-    if (!explained.includes(node)) reasons.set(node.id, specializedKinds.get(node.kind) ?? "");
+    if (!explained.includes(node)) reasons.set(node.id, detailsOf(node.kind).unneededReason ?? "");
 
   const unexplained = open.filter((node) => !reasons.has(node.id) && !hasPurpose(design, node));
   const databases = unexplained.filter(

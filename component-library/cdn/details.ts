@@ -1,0 +1,6 @@
+import type { KindDetails } from "#src/core/component-api/kind-details.ts";
+
+export default {
+  mainSettings: ["hitRatio", "filling"],
+  unneededReason: "no response can be shared between users",
+} satisfies KindDetails;

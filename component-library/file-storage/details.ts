@@ -1,0 +1,6 @@
+import type { KindDetails } from "#src/core/component-api/kind-details.ts";
+
+export default {
+  guidePages: ["storage"],
+  mainSettings: ["throughputBytesPerSecond"],
+} satisfies KindDetails;

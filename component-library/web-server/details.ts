@@ -1,0 +1,7 @@
+import type { KindDetails } from "#src/core/component-api/kind-details.ts";
+
+export default {
+  guidePages: ["monolith"],
+  mainSettings: ["latencyMs", "maxInstances"],
+  image: "nginx",
+} satisfies KindDetails;

@@ -1,0 +1,69 @@
+// A new component type silently misses a list of IDs outside its folder, so code derives such lists from the catalog.
+
+import { expect, test } from "vitest";
+import * as families from "#library/families.ts";
+import { isTest } from "./layers.ts";
+import { readProjectFile, sourceFiles } from "./project-files.ts";
+
+/** These map products or templates to types. A type that they omit still works. */
+const productTables = [
+  "src/core/component-api/names/",
+  "src/core/component-api/deployment/hosting-table.ts",
+  "src/core/component-api/deployment/released-presets.ts",
+  "src/analysis/comparison/guarantees/product-facts.ts",
+  "src/editor/shared/components/successors-by-kind.ts",
+  "src/features/guide/model/selection/option-blueprints.ts",
+  "src/io/formats/terraform/resource-types.ts",
+  // Its price IDs match the IDs of the storage types.
+  "src/core/design/prices.ts",
+];
+
+const { kindsWhere, ...namedFamilies } = families;
+const ids = [...kindsWhere(() => true)];
+/** Every family has such an ID, so this skips most files. */
+const hyphenatedId = new RegExp(ids.filter((id) => id.includes("-")).join("|"));
+const anyId = `(?<![\\w-])(?:${ids.join("|")})(?![\\w-])`;
+/** Separates the items of an array, a string, a regular expression, or a chain of comparisons. */
+const separator = /(?:["\s,|]|[\w.]+ ===)+/.source;
+const idList = new RegExp(`${anyId}(?:${separator}${anyId})+`, "g");
+const tableKey = new RegExp(`"${anyId}":|^ *\\["${anyId}",`, "gm");
+
+const idsIn = (text: string): ReadonlySet<string> => new Set(text.match(new RegExp(anyId, "g")));
+
+/** Code can single out a few databases. A longer list or table tries to cover them all. */
+const maxListedDatabases = 3;
+
+/** Returns the names of the families that the code spells out. */
+function findCopiedFamilies(code: string): readonly string[] {
+  if (!hyphenatedId.test(code)) return [];
+  const tableKeys = (code.match(tableKey) ?? []).join(" ");
+  const lists = [...(code.match(idList) ?? []), tableKeys].map(idsIn);
+  const isCopied = (family: ReadonlySet<string>): boolean => {
+    const limit = family === families.databaseKinds ? maxListedDatabases + 1 : family.size;
+    return lists.some((list) => [...family].filter((id) => list.has(id)).length >= limit);
+  };
+  return Object.entries(namedFamilies).flatMap(([name, family]) => (isCopied(family) ? [name] : []));
+}
+
+test("only the component library lists the types of a family", () => {
+  const copies = sourceFiles
+    .filter((path) => /^src\/.*\.tsx?$/.test(path) && !isTest(path))
+    .filter((path) => !productTables.some((table) => path.startsWith(table)))
+    .flatMap((path) => findCopiedFamilies(readProjectFile(path)).map((family) => `${path}: ${family}`));
+  expect(copies, "Use a set from component-library/families.ts, or a field of the type's details.ts.").toEqual([]);
+});
+
+const quoted = (family: ReadonlySet<string>): string[] => [...family].map((id) => `"${id}"`);
+
+test.each([
+  [`new Set([${quoted(families.messageBrokerKinds).join(", ")}])`, "messageBrokerKinds"],
+  [`/^(?:${[...families.fileKinds].join("|")})$/`, "fileKinds"],
+  [`kind === ${quoted(families.telemetryKinds).join(" || node.kind === ")}`, "telemetryKinds"],
+  ['({ "graph-database": 1, "document-store": 2, "key-value-store": 3, "search-index": 4 })', "databaseKinds"],
+])("rejects %s", (code, family) => {
+  expect(findCopiedFamilies(code)).toEqual([family]);
+});
+
+test("accepts code that creates one type", () => {
+  expect(findCopiedFamilies('addNode(design, { kind: "search-index" })')).toEqual([]);
+});
