@@ -220,8 +220,8 @@ export function writeJourney(design: Design, id: string, nameOf: (nodeId: string
     .flatMap(([path, value]) => {
       if (path === "operation") return writeUses(design, fromFacts(facts), isFreeName);
       if (path === "ratePerSecond") return writeRate(design, Number(value), 17);
-      const phrase = typeof value === "string" ? writePhrase(journeyPhrases, path, value) : undefined;
-      return phrase ?? escapeStrings(writeFact(path, value, fields));
+      const phrase = journeyPhrases.find((each) => each.key === path && each.value === value);
+      return phrase?.text ?? escapeStrings(writeFact(path, value, fields));
     })
     .sort(ascending((item) => Number(/: | trait/.test(item))));
   const header = `journey ${writeJourneyName(name)}: from ${nameOf(source)}, ${items.join(", ")}`;

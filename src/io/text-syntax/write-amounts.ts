@@ -45,7 +45,7 @@ export function formatSize(bytes: number): string {
  * @param uses the items of `writeUses`. Without them, the header has only the operation.
  */
 export function writeJourneyHeader(design: Design, journey: Journey, uses?: readonly string[]): string {
-  const { id, name = id, operation = "read", users, thinkTimeMs, consistency, priority } = journey;
+  const { id, name = id, operation = "read", users, thinkTimeMs } = journey;
   const write = (key: string, value: string | number | undefined): string | undefined =>
     value === undefined ? undefined : writePhrase(journeyPhrases, key, value);
   const thinkTime = thinkTimeMs === undefined ? undefined : formatMs(thinkTimeMs);
@@ -57,7 +57,10 @@ export function writeJourneyHeader(design: Design, journey: Journey, uses?: read
     [uses?.join(", ") ?? write("operation", operation), ...load, ...writeSlos(journey)],
     " ",
   );
-  const values = joinNonEmpty([amounts, write("consistency", consistency), write("priority", priority)], ", ");
+  const choices = journeyPhrases
+    .filter(({ key, value }) => key !== "operation" && value !== undefined && Reflect.get(journey, key) === value)
+    .map(({ text }) => text);
+  const values = joinNonEmpty([amounts, ...choices], ", ");
   return `journey ${writeJourneyName(name)}: ${values}`;
 }
 
