@@ -58,8 +58,10 @@ const pagesByTask: Readonly<Record<string, readonly string[]>> = {
   Share: ["exports", "collaboration", "storage", "self-hosting"],
   Practice: ["interviews", "interview-review"],
   Automate: ["command-line", "json-outputs", "library", "mcp"],
-  "Look up": ["components", "design-file", "shortcuts", "glossary", "performance"],
+  "Look up": ["components", "design-file", "shortcuts", "glossary", "performance", "upgrading"],
 };
+const manualPages = Object.values(pagesByTask).flatMap((names) => names.map((name) => `${name}.md`));
+const contributorPages = ["architecture.md", "testing.md"];
 
 function describePage(name: string, folder = ""): { readonly link: string; readonly summary: string } {
   const [, title, firstSentence = ""] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(`docs/${name}.md`)) ?? [];
@@ -72,7 +74,25 @@ test("the manual's index lists the pages by task, each with its first sentence",
     return `## ${task}\n\n${items.join("\n")}`;
   });
   checkGeneratedSections("docs/README.md", () => sections.join("\n\n"));
-  expect(pages.filter((page) => !readText("docs/README.md").includes(`(${page})`))).toEqual([]);
+  expect([...manualPages, ...contributorPages].sort()).toEqual(pages);
+});
+
+function findInManual(pattern: RegExp): readonly string[] {
+  return ["README.md", ...manualPages].flatMap((page) => {
+    const matches = readText(`docs/${page}`).match(pattern) ?? [];
+    return matches.map((match) => `${page}: ${match}`);
+  });
+}
+
+test("the manual has no commit hash", () => {
+  // Requires a digit and a letter, so that numbers and words such as "defaced" don't match.
+  const commitHash = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,40}\b/g;
+  expect("`ce0ebc1` defaced 1000000 70cb5b32".match(commitHash)).toEqual(["ce0ebc1", "70cb5b32"]);
+  expect(findInManual(commitHash)).toEqual([]);
+});
+
+test("the manual links to no contributor page, because the editor doesn't have them", () => {
+  expect(findInManual(new RegExp(`\\]\\((${contributorPages.join("|")})`, "g"))).toEqual([]);
 });
 
 test("the README has the current URL shortener metrics and list of pages", async () => {

@@ -1,4 +1,8 @@
-const files = import.meta.glob<string>("../../../docs/*.md", { query: "?raw", import: "default" });
+// The contributor pages aren't part of the manual.
+const files = import.meta.glob<string>(
+  ["../../../docs/*.md", "!../../../docs/architecture.md", "!../../../docs/testing.md"],
+  { query: "?raw", import: "default" },
+);
 
 /** Maps old pages and sections to their current routes, so that published links keep working. */
 const movedRoutes: ReadonlyMap<string, string> = new Map([
@@ -19,6 +23,11 @@ const movedRoutes: ReadonlyMap<string, string> = new Map([
   ["interview-evaluation", "interview-review/how-interview-diagrams-are-evaluated"],
   ["invite-a-friend", "collaboration/invite-a-remote-friend"],
   ["load-test-formats", "calibration/load-test-formats"],
+  ["architecture", "README/for-contributors"],
+  ["testing", "README/for-contributors"],
+  ["accuracy/first-scores", "accuracy/guesses-and-advice"],
+  ["storage/format-versions", "upgrading/format-versions"],
+  ["storage/results-after-an-upgrade", "upgrading/changed-results-in-11"],
   ["command-line/coverage", "analysis/coverage"],
   ["command-line/quotas-and-rate-limits", "analysis/quotas-and-rate-limits"],
   ["command-line/scaling-plan", "scaling/use-the-plan-on-the-command-line"],
