@@ -15,6 +15,7 @@ export const invalidKind: KindFolder = {
     role: "router",
     summary: "no sentence",
     keywords: [],
+  tags: [],
     version: 1,
     isContainer: false,
     balancesTargets: false,
