@@ -166,7 +166,7 @@ export const codeRules: readonly CodeRule[] = [
   },
   {
     name: "has no local paths or registry URLs",
-    appliesTo: (path) => !/\.(?:png|woff2|ico|jpg|webp)$/.test(path),
+    appliesTo: (path) => !/\.(?:png|gif|woff2|ico|jpg|webp)$/.test(path),
     check: checkLines((line) => {
       const match = localReference.exec(line)?.[0];
       return match === undefined ? null : `"${match}" is specific to one machine or registry`;
