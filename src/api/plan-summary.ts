@@ -16,7 +16,7 @@ export function isPlanMet({ stuck, after }: InstancePlan): boolean {
 export function formatPlanSummary(design: Design, plan: InstancePlan): string {
   return writeText([
     ...formatUnread(design).flatMap((line) => text(line)),
-    ...text(`${formatSubject(design, plan.load)} with ${formatPercent(plan.headroom)} headroom per component`),
+    ...text(`${formatSubject(design, plan.load)} (utilization target: ${formatPercent(1 - plan.headroom)})`),
     ...text(`${describePlan(plan)}.`),
     ...capacityBlocks(design, plan),
   ]).join("\n");

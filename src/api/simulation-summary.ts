@@ -9,7 +9,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { keyBy, unique } from "#src/core/util/collections.ts";
-import { formatNumber, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, paragraphs, type RichCell, table, titledList } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
@@ -22,7 +23,7 @@ const maxEventRows = 20;
 
 const verdictLabels = {
   "within-interval": "agrees",
-  "within-joint-interval": "agrees (joint interval)",
+  "within-joint-interval": "agrees",
   "within-stated-error": "within model error",
   off: "OFF",
   unknown: "",
@@ -37,7 +38,7 @@ interface Measurement {
 /** Formats simulation results as text, with confidence intervals and the analytic model's predictions. */
 export function formatSimulationSummary(design: Design, run: DesignRunReport): string {
   const { report, comparison } = run;
-  const { load, replications, seconds, seed, scenario, events, eventsPerSecond, warmUp, happenings } = report;
+  const { load, replications, seconds, seed, scenario, events, warmUp, happenings } = report;
   const totals = describeTotals(design, report);
   // Sample counts would make equal reasons differ.
   const missing = measurementsOf(design, report).flatMap(({ measured }) => measured.reason?.replace(/, .*/, ".") ?? []);
@@ -45,7 +46,7 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
     ...paragraphs(
       formatSubject(design, load, scenario),
       summarizeCompletion(design, report),
-      `Simulated ${replications} × ${formatNumber(seconds)} s with seed ${seed}: ${formatNumber(events)} events at ${formatRateOf(eventsPerSecond, "events")} of wall-clock time.`,
+      `Simulated ${formatQuantity(replications, "run")} of ${formatNumber(seconds)} s with seed ${seed} (${formatNumber(events)} events).`,
       `Warm-up: ${warmUp.inWords}`,
       "± shows the 95% confidence interval.",
     ),
@@ -78,7 +79,7 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
       ...unique(missing).map((reason) => `Missing values: ${reason}`),
     ),
     ...titledList(
-      replications === 1 ? "Whole run" : `Whole run, mean of ${replications}`,
+      replications === 1 ? "Totals" : `Totals per run (mean of ${replications} runs)`,
       [...totals.run, ...totals.journeys].map((fact) => fact.join(": ")),
     ),
   ]).join("\n");
@@ -149,5 +150,5 @@ function summarizeComparison({ rows, withoutTheory }: SimulationComparison): str
   const count = (wanted: ComparisonRow["verdict"]): number => rows.filter(({ verdict }) => verdict === wanted).length;
   const total = rows.length - count("unknown");
   if (total === 0) return "The analytic model has no metrics to compare.";
-  return `Analytic model vs. simulation, ${total} metrics: ${count("within-interval")} within the confidence interval, ${count("within-joint-interval")} within the joint interval, ${count("within-stated-error")} within the documented model error, and ${count("off")} off.`;
+  return `The analytic model matches ${total - count("off")} of ${total} simulated metrics, within the margin of error.`;
 }

@@ -11,7 +11,7 @@ import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arr
 import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/analysis/metrics/text/format-verdict.ts";
-import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/analysis/metrics/text/likely-text.ts";
+import { formatLikelyLines, formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/analysis/metrics/text/utilization-text.ts";
 import { riskListNote } from "#src/analysis/risks/risk-notes.ts";
@@ -43,7 +43,7 @@ function formatUncertaintyLines(state: SolvedState, shown: AnalysisReport, likel
   return [
     ...formatLikelyLines(state.design, shown, likely, { calibrator: "plimsoll calibrate", withAllInputs: true }),
     ...shown.verdict.slos.flatMap((slo) => {
-      const [outlook, range] = [formatOutlook(slo, likely), formatSloRange(slo, likely)];
+      const [outlook, range] = [sloOutlook(slo, likely), formatSloRange(slo, likely)];
       return outlook === null
         ? []
         : `${capitalize(outlook)}: ${formatSlo(state.design, slo)}${range === null ? "" : `; ${range}`}.`;

@@ -68,18 +68,18 @@ it("prints the same ranges in the CLI, MCP, and the reports of the CLI and the e
   });
 });
 
-it("fails the check and marks the miss if an SLO is at risk, and shows the note", async () => {
+it("fails the check and marks the miss if an SLO is likely missed, and shows the note", async () => {
   const { text, design, exitCode } = await run(queueWithSlo(80));
   expect(exitCode).toBe(1);
-  expect(text).toContain("At risk (estimate misses it): p99 latency of buy");
+  expect(text).toContain("Likely missed: p99 latency of buy");
   const analysis = runSupportingAnalysis(design, catalog, { load: 1, whatIfEffects: [] });
   const likely = analysis.ok ? { ...analysis.value.likely, note: "Some ranges are left out." } : undefined;
   const { blocks } = buildSummary(contextOf(design, { likely }));
   expect(blocks.find((block) => block.type === "tiles")?.items[1]).toMatchObject({
     tone: "missed",
-    explanation: "buy, SLO at risk",
+    explanation: "buy, SLO likely missed",
   });
-  expect(markdownOf(blocks)).toMatch(/Some ranges are left out.*At risk.*estimate misses/s);
+  expect(markdownOf(blocks)).toMatch(/Some ranges are left out.*Likely missed/s);
 });
 
 it.each([

@@ -82,7 +82,10 @@ function expectAgreement({ design, analysis, report, risks: open }: ReturnType<t
   expect(outages.singlePoints.toSorted()).toEqual(report.outages.singlePoints.toSorted());
   const all = report.risks.filter((risk) => outageOf(risk)?.journeys.length);
   expect(all.map(({ at }) => at[0]).sort()).toEqual(failing.map(({ loss }) => loss.target).sort());
-  for (const { title } of all) expect(title).toMatch(/ outage (overloads|takes down|fails all|fails [\d.]+% of) /);
+  for (const { title } of all)
+    expect(title).toMatch(
+      /^Losing one instance of .* overloads | outage (overloads|takes down|fails all|fails [\d.]+% of) /,
+    );
 
   const minutes = downtimeCauses(report.outages).reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   expect(Math.abs(minutes - report.outages.downtimeMinutesPerYear)).toBeLessThanOrEqual(0.015 * minutes);
@@ -183,16 +186,16 @@ it("counts an outage that causes an overload separately in the what-if headline"
     formatWhatIfHeadline(whatIf(sketch(text).analysis, catalog, { load: 1 })),
   );
   expect(headlines).toEqual([
-    "1 single point of failure, and 1 more outage fails or slows requests at this load",
-    "No single point of failure, but 1 outage fails or slows requests at this load",
+    "1 single point of failure, and 1 more outage causes failed or slow requests",
+    "No single point of failure, but 1 outage causes failed or slow requests",
   ]);
 });
 
 it("describes the outages of one cache instance and of the whole cache separately", () => {
   const { others } = sketch("users 80k/s -> api -> memcached x2 90% hit rate, postgres");
-  expect(titles(others.filter(({ title }) => /(outage|all of Memcached) overloads/.test(title))).toSorted()).toEqual([
+  expect(titles(others.filter(({ title }) => /(outage|of Memcached) overloads/.test(title))).toSorted()).toEqual([
     "Losing all of Memcached overloads PostgreSQL",
-    "Memcached instance outage overloads PostgreSQL",
+    "Losing one instance of Memcached overloads PostgreSQL",
   ]);
 });
 

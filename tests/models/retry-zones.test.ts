@@ -49,7 +49,7 @@ describe("retries", () => {
     // With four attempts per call, it's still vulnerable once the overload is fixed.
     const storm = report.risks.find(({ rule }) => rule === "structure.retry-storm");
     expect(storm !== undefined).toBe(retryZone !== "safe");
-    expect(/With the capacity of .* raised/.test(storm?.impact ?? "")).toBe(retryZone === "unstable");
+    expect(/assumes that the overload of .* is fixed/.test(storm?.impact ?? "")).toBe(retryZone === "unstable");
     expect(rules.includes("retries.unstable")).toBe(load === 7.1);
   });
 

@@ -21,9 +21,9 @@ export interface LeadFix extends FixPrice {
   readonly edits: readonly DesignEdit[];
 }
 
-/** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */
+/** Examples: "+$120/month", "Saves $40/month", "No added cost", "Cost unknown". */
 export function formatActionCost({ monthlyCost, unpriced = [] }: FixPrice): string {
-  if (monthlyCost === null) return "Not priced";
+  if (monthlyCost === null) return "Cost unknown";
   if (Math.abs(monthlyCost) < 0.5) return "No added cost";
   const exclusion = unpriced.length === 0 ? "" : ` (${formatNameList(unpriced)} not priced)`;
   return `${monthlyCost > 0 ? "+" : "Saves "}${formatCostDelta(monthlyCost)}/month${exclusion}`;

@@ -130,7 +130,7 @@ test.each([
   [120, "+$120/month"],
   [-40, "Saves $40/month"],
   [0, "No added cost"],
-  [null, "Not priced"],
+  [null, "Cost unknown"],
 ])("formats a cost of %s", (monthlyCost, text) => {
   expect(formatActionCost({ monthlyCost })).toBe(text);
 });

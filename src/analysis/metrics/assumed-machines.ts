@@ -5,7 +5,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 
 export const assumedMachineReason =
-  "A design with less than 100 req/s gets small machines, a data store in a container gets one for its load, and a model gets the cheapest GPUs that fit it. Choose a machine to replace the guess.";
+  "Designs under 100 req/s get small machines. Data stores in containers are sized for their load. AI models get the cheapest GPUs that fit. Choose a machine to replace a guess.";
 
 export type AssumedMachine = Readonly<Record<"id" | "name" | "machine", string>>;
 
@@ -25,5 +25,5 @@ export function formatAssumedMachines({ nodes }: HeadlineReport): string {
 /** Returns a sentence that names each guess, or nothing if there are none. */
 export function describeAssumedMachines(design: Design, report: HeadlineReport): readonly string[] {
   const guesses = listAssumedMachines(design, report).map(({ name, machine }) => `${name} on ${machine}`);
-  return guesses.length === 0 ? [] : [`Assumed machines: ${guesses.join("; ")}. ${assumedMachineReason}`];
+  return guesses.length === 0 ? [] : [`Assumed machines: ${guesses.join("; ")}. Choose a machine to replace a guess.`];
 }

@@ -9,7 +9,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { estimateDigits, formatExactMoney, roundedExcess } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -140,13 +140,12 @@ export function mainExclusion(design: Design, cost: CostReport): string | null {
 /** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
 function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
   const { unpriced, incomplete } = excludedComponents(cost);
-  const namesOf = (ids: readonly string[]) => formatNameList(nodeNames(design, ids));
+  const omitsTransfer = cost.lines.some(({ of, monthlyCost }) => of === "edge" && monthlyCost === null);
   const items = [
-    ...(unpriced.length === 0 ? [] : [namesOf(unpriced)]),
-    ...(incomplete.length === 0 ? [] : [`some costs of ${namesOf(incomplete)}`]),
-    ...(cost.lines.some(({ of, monthlyCost }) => of === "edge" && monthlyCost === null) ? ["some data transfer"] : []),
+    ...(unpriced.length === 0 ? [] : [formatNameList(nodeNames(design, unpriced))]),
+    ...(incomplete.length > 0 || omitsTransfer ? ["some usage charges"] : []),
   ];
-  return items.length === 0 ? null : items.join("; ");
+  return items.length === 0 ? null : items.join(", as well as ");
 }
 
 /** Returns the displayed monthly cost minus the budget, or null if either is missing. */
@@ -172,14 +171,13 @@ export function describePrices({ list, discount }: Prices = {}): string {
   return `${list === undefined ? vendorPricesTitle : priceLists[list].title}${discount ? `, ${formatPercent(discount)} discount` : ""}`;
 }
 
-/** Names the price lists that the bill uses: "AWS and neutral on-demand prices". */
+/** Names the price lists that the bill uses: "AWS and big-cloud on-demand prices". */
 export function formatPriceLists({ lines, priceList }: CostReport): string {
   const billed = lines.filter(
     ({ price, monthlyCost, vendor, priceSource }) => price && monthlyCost && (vendor || !priceSource),
   );
   const names = billed.length === 0 ? [priceList] : unique(billed.map(({ vendor }) => vendor ?? priceList)).toSorted();
-  const titles = names.map((name, index) => (name === "neutral" && index > 0 ? name : priceLists[name].title));
-  return `${joinWithAnd(titles)} on-demand prices`;
+  return `${capitalize(joinWithAnd(names.map(priceOwnerName)))} on-demand prices`;
 }
 
 /** Describes the price list and the load that the monthly cost assumes. */

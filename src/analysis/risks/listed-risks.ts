@@ -83,6 +83,12 @@ function patternOf(problem: readonly Risk[]): string | Risk | undefined {
 
 const maxNamedRisks = 4;
 
+function listTitles(label: string, risks: readonly Risk[]): string {
+  const titles = risks.slice(0, maxNamedRisks).map(({ title }) => title);
+  const more = risks.length > maxNamedRisks ? `; and ${risks.length - maxNamedRisks} more` : "";
+  return titles.length === 0 ? "" : ` ${label}: ${titles.join("; ")}${more}.`;
+}
+
 function toEntry(problems: readonly (readonly Risk[])[]): readonly RiskEntry[] {
   const members = [...problems.flatMap((risks) => risks.slice(0, 1)), ...problems.flatMap((risks) => risks.slice(1))];
   // The managed service with the most downtime leads its entry.
@@ -91,10 +97,8 @@ function toEntry(problems: readonly (readonly Risk[])[]): readonly RiskEntry[] {
   const [first, ...others] = members;
   if (first === undefined || others.length === 0) return members;
   const { topic } = first;
-  const titles = others.map(({ title }) => title);
-  const more = titles.length > maxNamedRisks ? `; and ${titles.length - maxNamedRisks} more` : "";
-  const also = ` Also: ${titles.slice(0, maxNamedRisks).join("; ")}${more}.`;
   const count = topic === undefined ? problems.length : members.length;
+  const also = listTitles("Similar", members.slice(1, count)) + listTitles("Related", members.slice(count));
   const sharedFix = combineFixes(members.filter(isSinglePoint).flatMap(({ fix }) => fix ?? []));
   const isVendors = topic === "vendor-slas";
   const similar = count > 1 ? ` (and ${count - 1} similar)` : "";

@@ -23,6 +23,7 @@ import { formatLatency, formatLatencyChange } from "#src/core/util/precision.ts"
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { RemovalResult } from "./assess-removal.ts";
 import {
+  describeDownJourneys,
   describeJourneyImpact,
   describeMissedSlos,
   describeOutageImpact,
@@ -92,7 +93,7 @@ function formatSpofSummary(whatIf: WhatIf): string {
   const others = likely.filter((outage) => failsRequests(outage) && !singlePoints.includes(outage.loss.target)).length;
   if (others === 0) return summary;
   const subject = count === 0 ? `but ${formatCount(others)}` : `and ${formatCount(others)} more`;
-  return `${summary}, ${subject} ${others === 1 ? "outage fails or slows" : "outages fail or slow"} requests at this load`;
+  return `${summary}, ${subject} ${others === 1 ? "outage causes" : "outages cause"} failed or slow requests`;
 }
 
 /** Whether requests fail or wait in a backlog until the repair, even if only one shard's. A failover doesn't count. */
@@ -155,7 +156,11 @@ export function describeConsequence(design: Design, consequence: Consequence): r
 /** Describes the impact on all requests, and then on each journey, worst first. */
 export function describeUserImpact(design: Design, consequence: Consequence): readonly string[] {
   const { journeys, interruption } = consequence;
-  const total = journeys.some(isWorse) ? [describeOutageImpact(design, consequence)] : [];
+  // The percentage of all requests would otherwise seem to contradict each journey's own.
+  const isOverall = design.journeys.size > 1 && describeDownJourneys(design, journeys, consequence.downRows) === null;
+  const total = journeys.some(isWorse)
+    ? [`${isOverall ? "overall, " : ""}${describeOutageImpact(design, consequence)}`]
+    : [];
   const details = journeys
     .filter(({ after }) => !isDown(after))
     .sort(ascending(({ after }) => sharesOf(after).ok))
@@ -167,7 +172,7 @@ export function describeUserImpact(design: Design, consequence: Consequence): re
   if (journeys.length === 0 && interruption === null) {
     const when = ["instance", "zone"].includes(consequence.loss.scope) ? " after the failure is detected" : "";
     const impact = sentenceCase(describeOutageImpact(design, consequence));
-    lines.push(`${impact}${when}, and no latency SLO is newly missed.${describeSlowest(design, consequence)}`);
+    lines.push(`${impact}${when}, and no latency SLO is affected.${describeSlowest(design, consequence)}`);
   }
   return lines;
 }

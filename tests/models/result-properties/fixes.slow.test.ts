@@ -30,7 +30,7 @@ function* brokenPromises(design: Design, load: number): Generator<string> {
     if (edit === "") continue;
     const after = variantOf(editDesign(design, { text: edit }).design, load);
     const monthlyCost = Number(after.cost().monthlyTotal) - Number(before.cost.monthlyTotal);
-    const price = isPriced ? inSentence(formatActionCost({ monthlyCost })) : "not priced";
+    const price = isPriced ? inSentence(formatActionCost({ monthlyCost })) : "cost unknown";
     if (!withoutExclusion.includes(`, ${price}.`)) yield `${price}: ${fix}`;
     if (/^Request (?:(?! and ).)*, saves /.test(fix)) yield `a quota saves money: ${fix}`;
     if (after.loads().some(isOverloaded) !== fix.includes("Still overloaded")) yield `wrong about overloads: ${fix}`;

@@ -157,9 +157,9 @@ it.each([
   ["users 900/s -> api -> mysql; scheduler 3/s -> worker -> mysql: x20 in a transaction", /Worker competes/],
   ["users 100/s -> api -> a (mysql): on write; api -> b (mysql): on read; a => b", /replica goes down, \d+.reads/],
   ["users 90/s p99 < 400ms -> api -> duo (external) 350 ms", /async if they don't need its result/],
-  ["users writes 300/s p99 < 3s -> api -> ses", /^Amazon SES rate limits.*Also: .* latency SLO/],
-  ["users reads 90/s 99.97% availability -> alb -> api -> postgres x1", /availability SLO.*Also: PostgreSQL outage/],
-  ["users 3000/s -> alb -> api x2", /instance outage.*depends on the default capacity of API/],
+  ["users writes 300/s p99 < 3s -> api -> ses", /^Amazon SES rate limits.*Related: .* latency SLO/],
+  ["users reads 90/s 99.97% availability -> alb -> api -> postgres x1", /availability SLO.*Related: PostgreSQL outage/],
+  ["users 3000/s -> alb -> api x2", /Losing one instance.*depends on the default capacity of API/],
 ])("describes the cause in %s", (text, expected) => {
   const texts = entriesOf(text)
     .flatMap((entry) => [entry, ...membersOf(entry)])

@@ -58,8 +58,10 @@ it("keeps an outage risk in an overload, with a fix that works on the real desig
   const { design, report, riskOf } = solve(sketchFrom("users 9k/s -> alb -> api x2"));
   expect(report.risks[0]?.title).toBe("API is overloaded");
   const { rule, impact, fix } = riskOf("structure.survivors-overloaded");
-  expect(impact).toMatch(/^With the capacity of API raised: /);
-  expect(riskListNote(design, report)).toMatch(/overloads API\. Other risks assume the same instance counts.* 70%/);
+  expect(impact).toMatch(/ This assumes that the overload of API is fixed\./);
+  expect(riskListNote(design, report)).toMatch(
+    /overloads API\. Other risks assume enough capacity per instance for 70%/,
+  );
   const fixed = required(evaluateVariant({ design, catalog }, { edits: [required(fix, "fix").edit] }), "variant");
   const { risks } = reportForRules(fixed.analysis, catalog, 1, new Set([rule]));
   expect(risks.filter((risk) => risk.rule === rule || isOverload(risk))).toEqual([]);
@@ -91,7 +93,7 @@ it("resolves no risk if an edit only overloads a consumer", () => {
 it("keeps the outage risks at twice the load, and says that the bottleneck is overloaded", () => {
   const { report } = solve(parcel().design, 2);
   const titlesOf = (risks: typeof report.risks) => risks.filter(outageOf).map(({ title }) => title);
-  expect(titlesOf(parcel().report.risks)).toContain("Address index instance outage overloads the rest");
+  expect(titlesOf(parcel().report.risks)).toContain("Losing one instance of Address index overloads the rest");
   expect(titlesOf(report.risks)).toEqual(expect.arrayContaining(titlesOf(parcel().report.risks)));
   expect(report.risks.filter(isOverload).map(({ title }) => title)).toContain("Address index is overloaded");
 });

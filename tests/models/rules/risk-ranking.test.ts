@@ -127,7 +127,7 @@ it("merges single points of failure of different types, and lists the merged tit
   expect(topFindings(risks)).toMatchObject([
     {
       title: "db outage fails all requests (and 1 similar)",
-      impact: expect.stringMatching(/Also: a outage fails all requests\.$/),
+      impact: expect.stringMatching(/Similar: a outage fails all requests\.$/),
     },
   ]);
 });

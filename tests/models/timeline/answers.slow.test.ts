@@ -368,7 +368,7 @@ test("no message leaves the backlog while its batch's target is down, if some co
 
 test.each([
   [30_000, /^because health checks take 1\smin\. In total/],
-  [600_000, /^because Billing is down\. With the extra errors of the first 1\smin, about 26,000 requests fail\.$/],
+  [600_000, /^because Billing is down\. Errors peak in the first 1\smin\. In total, about 26,000 requests fail\.$/],
 ])("a zone outage of %d ms names the cause of the errors that it quotes", (forMs, reason) => {
   const design = sketchFrom(`design (3 zones)
 users 1000/s -> lb (load balancer) x3 -> api x6

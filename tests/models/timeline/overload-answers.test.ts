@@ -97,7 +97,7 @@ test("a growing backlog isn't shown as 0 if the question doesn't add to it", () 
 
 test.each([
   ["has spare capacity", 40, undefined],
-  ["is overloaded", 20, expect.stringMatching(/overloads api\. .*same instance counts, with capacity raised.* 70%/)],
+  ["is overloaded", 20, expect.stringMatching(/overloads api\. .*enough capacity per instance for 70%/)],
 ])("an outage's lead quotes the outage table, and its rows only count, if the design %s", (_, capacity, note) => {
   const text = oneService(serves(capacity, { instances: 3 }));
   const { design, analysis, catalog } = solve(designOf(text));

@@ -21,11 +21,7 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
   const [summary = ""] = describeScalingPlan(plan).split(/\.(?: |$)/);
   const limit = plan.stop && "node" in plan.stop.bottleneck ? plan.stop.bottleneck.node : null;
   const design = steps.at(-1)?.design;
-  const warning = missesSlo
-    ? "but no scaling change meets every SLO."
-    : isOverBudget
-      ? "which exceeds the budget."
-      : "";
+  const warning = missesSlo ? "but still misses an SLO." : isOverBudget ? "which exceeds the budget." : "";
   const caveat = design && limit ? `because ${nodeName(design, limit)} can't scale further.` : warning;
   const items = texts.map(({ loadRange, title, cost }) => ({
     text: `${loadRange}: ${title}${cost ? ` (${cost})` : ""}`,

@@ -56,7 +56,7 @@ export function timedLead(
     const condition = isReplaced ? "until failed instances are replaced, " : quote?.condition;
     const result = capitalize(`${condition ?? ""}${errors}`);
     const brief = quote?.phase === "lasting" && (outage?.transition ?? outage?.interruption);
-    const scope = brief ? `with the extra errors of the first ${duration(brief.lastsMs)}` : "in total";
+    const scope = brief ? `errors peak in the first ${duration(brief.lastsMs)}. In total` : "in total";
     const totals = quote && impact.failedRequests > 1 ? [`${scope}, ${describeCount(impact)}`] : [];
     return lead(result, cause, [...totals, ...aftermath]);
   }

@@ -120,13 +120,13 @@ function warmUpReport(plan: SimulationPlan, outcome: WarmUpOutcome): WarmUpRepor
       return {
         seconds,
         how,
-        inWords: `${length}, excluded from the results. The system reached steady state after ${formatDurationMs(outcome.cutMs)} (MSER-5).`,
+        inWords: `${length}, excluded from the results. The system reached steady state after ${formatDurationMs(outcome.cutMs)}.`,
       };
     case "not-settled":
       return {
         seconds,
         how,
-        inWords: `No steady state was detected within ${length} (MSER-5). The system may need a longer run, or may never stabilize.`,
+        inWords: `No steady state was detected within ${length}. The system may need a longer run, or may never stabilize.`,
       };
     case "stated":
       return {

@@ -8,7 +8,7 @@ import { formatDurationMs } from "#src/core/util/format.ts";
 
 /** The caveat that accompanies a design's overall availability. */
 export const availabilityCaveat =
-  "Excludes bad deployments, misconfiguration, and expired certificates, beyond the replicas' common-cause failure rate.";
+  "Excludes most outages from bad deployments, misconfiguration, and expired certificates.";
 
 /** Returns the note for a view of availability. Empty unless requests also fail while every component is up. */
 export function formatLoadCaveat({ verdict }: Pick<AnalysisReport, "verdict">): string {

@@ -60,7 +60,7 @@ test("reports consistency violations first, then disk exhaustion, then failure i
 
 test("doesn't warn if consistency requirements are met, and mentions a missing backup", () => {
   expect(headline(backups, ["eventual"])).toEqual({
-    summary: "No journey requires more than eventual consistency",
+    summary: "Every journey allows eventual consistency",
     details: [],
     isWarning: false,
   });

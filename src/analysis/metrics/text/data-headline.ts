@@ -34,7 +34,7 @@ export function dataHeadline(design: Design, data: DataReport): DataHeadline {
 
 function consistencySummary(design: Design, { journeys }: DataReport): string {
   const strict = journeys.filter(({ consistency }) => consistency !== "eventual");
-  if (strict.length === 0) return "No journey requires more than eventual consistency";
+  if (strict.length === 0) return "Every journey allows eventual consistency";
   const unchecked = strict.filter(
     ({ staleness }) => staleness.type === "not-checked" && staleness.cause !== "no-writer",
   );

@@ -4,7 +4,7 @@ import type { LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { formatLikely, formatLikelyRange, formatOutlook } from "./likely-text.ts";
+import { formatLikely, formatLikelyRange, sloOutlook } from "./likely-text.ts";
 
 const noRanges = { maxPerSecond: null, maxThroughputPerSecond: null, monthlyCost: null, inputs: [] };
 
@@ -64,9 +64,9 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
   [50, [40, 90], 0.09, null],
   [50, [40, 90], 0.1, "likely met"],
   [50, [40, 120], 0, "likely met"],
-  [50, [40, 90], 0.5, "at risk (estimate meets it)"],
-  [95, [90, 200], 0, "at risk (estimate meets it)"],
-  [110, [80, 150], 0, "at risk (estimate misses it)"],
+  [50, [40, 90], 0.5, "at risk"],
+  [95, [90, 200], 0, "at risk"],
+  [110, [80, 150], 0, "likely missed"],
   [null, [40, 90], 0.6, null],
   [200, [150, 300], 0.3, null],
   [null, null, 1, null],
@@ -85,7 +85,7 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
     const common = { p99Ms: null, availability: null, answeredRatio: null, overloadChance };
     const journeys = [{ ...common, id: "a", targets: [{ percentile: 95, actualMs }] }];
     const likely: LikelyRanges = { ...noRanges, ...common, journeys };
-    expect(formatOutlook(slo, likely)).toBe(text);
+    expect(sloOutlook(slo, likely)).toBe(text);
   },
 );
 
@@ -100,6 +100,6 @@ it.each<[number, LikelyRange, number, string | null]>([
     const slo: SloResult = { type: "availability", journey: "a", target: 0.99, actual, met: actual >= 0.99 };
     const common = { p99Ms: null, availability: null, answeredRatio, overloadChance };
     const journeys = [{ ...common, id: "a", targets: [] }];
-    expect(formatOutlook(slo, { ...noRanges, ...common, journeys })).toBe(text);
+    expect(sloOutlook(slo, { ...noRanges, ...common, journeys })).toBe(text);
   },
 );

@@ -138,27 +138,23 @@ function chanceWithin(metric: LikelyMetric, [low, high]: LikelyRange, target: nu
   return 0.1 + 0.8 * (best > 0 ? Math.log(limit / best) / Math.log(worst / best) : limit / worst);
 }
 
-/** Returns null if the SLO or budget has the same result throughout the likely range. */
-export function sloOutlook(slo: SloResult, likely: LikelyRanges | null): "likely met" | "at risk" | null {
+type Outlook = "likely met" | "at risk" | "likely missed";
+
+/** Returns null if the SLO or budget has the same result throughout the likely range. An SLO at risk counts as met. */
+export function sloOutlook(slo: SloResult, likely: LikelyRanges | null): Outlook | null {
   if (likely === null) return null;
   const { metric, range, overloadChance } = spreadOf(slo, likely);
   const isInside = range !== null && !isExact(metric, range) && range[0] <= slo.target && slo.target <= range[1];
   const metChance = (1 - overloadChance) * (isInside ? chanceWithin(metric, range, slo.target) : 1);
   if (slo.met) return metChance <= 0.5 ? "at risk" : isInside || overloadChance >= 0.1 ? "likely met" : null;
-  return isInside && overloadChance <= 0.9 ? "at risk" : null;
-}
-
-/** Like `sloOutlook`, but says how the verdict counts an SLO that's at risk: "at risk (estimate misses it)". */
-export function formatOutlook(slo: SloResult, likely: LikelyRanges | null): string | null {
-  const outlook = sloOutlook(slo, likely);
-  return outlook === "at risk" ? `at risk (estimate ${slo.met ? "meets" : "misses"} it)` : outlook;
+  return isInside && overloadChance <= 0.9 ? "likely missed" : null;
 }
 
 /** Returns a warning if the estimate handles the current load but the low end of its range doesn't, or else "". */
 export function describeLoadInRange(report: HeadlineReport, likely: LikelyRanges | null): string {
   const [range, rate] = [likely?.maxThroughputPerSecond, peakRateOf(report) * report.load];
   return range && !isExact("maxPerSecond", range) && range[0] < rate && rate <= (maxThroughputOf(report) ?? 0)
-    ? "The verdict uses the estimated max throughput. The current load is inside its likely range, so the design may not handle it."
+    ? "This load is above the low end of the likely max throughput, so the design may not handle it."
     : "";
 }
 
@@ -189,7 +185,7 @@ export function withLikelyRanges(
       ...tile,
       status: outlook === "at risk" && tile.status === "met" ? "near" : tile.status,
       detail: `${tile.subject === undefined ? formatSloValues(slo).target : ","} ${goal} ${outlook}`,
-      description: `${tile.description ?? ""} The ${goal}${owner} is ${formatOutlook(slo, likely)}.`.trimStart(),
+      description: `${tile.description ?? ""} The ${goal}${owner} is ${outlook}.`.trimStart(),
     };
   }
 

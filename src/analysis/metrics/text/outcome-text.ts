@@ -10,8 +10,8 @@ import { formatShortList } from "#src/core/util/short-list.ts";
 export function asIfFixedNote(design: Design, overloaded: readonly string[] = [], subject = "These results"): string {
   if (overloaded.length === 0) return "";
   const names = formatShortList(nodeNames(design, overloaded));
-  const relief = `capacity raised so that this load uses about ${formatShare(utilizationTarget)} of it`;
-  return `The current load already overloads ${names}. ${subject} assume the same instance counts, with ${relief}.`;
+  const relief = `enough capacity per instance for ${formatShare(utilizationTarget)} utilization`;
+  return `The current load already overloads ${names}. ${subject} assume ${relief}.`;
 }
 
 const minShare = 1e-5;

@@ -114,11 +114,11 @@ export function describePlan(plan: InstancePlan): string {
   const missed = plan.targets.filter(({ outcome }) => outcome !== "met").length;
   const caveat =
     missed > 0
-      ? `; more instances can't meet ${missed === 1 ? "one latency SLO" : `${missed} latency SLOs`}`
+      ? `, but more instances can't meet ${missed === 1 ? "one latency SLO" : `${missed} latency SLOs`}`
       : plan.stuck.length > 0
-        ? "; a component that can't scale out stays above the utilization target"
+        ? ", but a component that can't scale out stays above the utilization target"
         : findNonLatencyMisses(plan).length > 0
-          ? `; the plan misses ${findNonLatencyMisses(plan)[0]?.type === "budget" ? "the budget" : "an availability SLO"}`
+          ? `, but the design misses ${findNonLatencyMisses(plan)[0]?.type === "budget" ? "the budget" : "an availability SLO"}`
           : "";
   if (isUnchanged) return `${caveat === "" ? "No changes needed" : "No instances to add"} for ${loadLabel}${caveat}`;
   if (changesToApply(plan).length === 0) return `Auto-sizing handles ${loadLabel}${caveat}`;

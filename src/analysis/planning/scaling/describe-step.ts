@@ -185,9 +185,9 @@ export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string 
   if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan.";
   const moves = steps.flatMap(({ change }) => change.moves);
   const changes = moves.length === 0 ? "no architecture changes" : formatUnits(moves.length, "change");
-  const exclusion = last.isCostLowerBound ? ", excluding unpriced items" : "";
-  const cost = last.monthlyCost === null ? "" : `, for ${formatPlannedCost(last)}/month${exclusion}`;
-  const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
+  const bound = last.isCostLowerBound ? "at least " : "";
+  const cost = last.monthlyCost === null ? "" : `, for ${bound}${formatPlannedCost(last)}/month`;
+  const caveat = steps.some(({ change }) => change.type === "review-slo") ? " It still misses an SLO." : "";
   return stop === null
     ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}.${caveat}`
     : `Reaches only ${formatMultiple(stop.load)} peak load on the way to ${formatMultiple(load)}, with ${changes}${cost}.${caveat}`;
@@ -244,8 +244,7 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       const { node, resource, utilization } = bottleneck;
       const name = nodeName(design, node);
       const target = formatPercent(1 - headroom);
-      if (resource === "storage")
-        return `By the plan's estimate, the data in ${name} outgrows its servers as traffic grows.`;
+      if (resource === "storage") return `The estimated data in ${name} no longer fits on its servers.`;
       if (resource !== "capacity") {
         const limit = `its ${resourceNames[resource]}`;
         const isExceeded = componentState({ utilization, limitBasis: "quota" }) === "overloaded";

@@ -71,7 +71,7 @@ export function findingToRisk(
     edges: finding.edges.filter((id) => !isDerivedId(id)),
     title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
     evidence: { ...finding.evidence, ...(isOverload && affected && overloadEvidence(affected)) },
-    impact: [...premise, impact, ...notes].join(" "),
+    impact: [impact, ...premise, ...notes].join(" "),
     detection: finding.detection,
     response: finding.response,
     prevention,
@@ -121,7 +121,7 @@ function overloadEvidence({ metrics }: NodeFacts): Risk["evidence"] {
 
 function noteScaledNodes(design: DesignFacts, ids: readonly string[]): readonly string[] {
   const scaled = ids.flatMap((id) => itemById(design.nodes, id) ?? []).filter(({ today }) => isOverloaded(today));
-  return scaled.length === 0 ? [] : [`With the capacity of ${listNames(scaled)} raised:`];
+  return scaled.length === 0 ? [] : [`This assumes that the overload of ${listNames(scaled)} is fixed.`];
 }
 
 function settingsToConfirm(assumption: Assumption | null): readonly MissingSetting[] {

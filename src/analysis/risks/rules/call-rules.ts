@@ -61,7 +61,7 @@ export const synchronousChain: StructuralRule = {
             availabilityTogether: combinedAvailability,
             availabilityOfWeakest: weakest.metrics.availability,
           },
-          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. They alone cause ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}.`,
+          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}. That's ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}. The least available is ${weakest.name} (${formatAvailability(weakest.metrics.availability)}).`,
           detection: `The ${journey.name} error rate exceeds that of any single component.`,
           response: "Skip nonessential calls and return a partial response.",
           prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",

@@ -288,6 +288,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
   };
   const name = nameOf(target);
   const overloads = worst && (worst.id === target ? "the rest" : nameOf(worst.id));
+  const subject = scope === "instance" ? `Losing one instance of ${name}` : formatSubject(name, outage);
   return {
     nodes: [target, ...overloaded],
     at: [target],
@@ -296,9 +297,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     failedFraction: worstFailedFraction(design, outage),
     ...(worst && { overloads: worst.id }),
     budgetImpact: fails(minutesPerYear, harmed),
-    title: overloads
-      ? `${formatSubject(name, outage)} overloads ${overloads}`
-      : formatFailureTitle(design, name, outage),
+    title: overloads ? `${subject} overloads ${overloads}` : formatFailureTitle(design, name, outage),
     outageUnderLoad: outage,
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
     impact: [...describeLoadImpact(resolved.design, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),

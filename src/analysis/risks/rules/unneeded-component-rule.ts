@@ -55,6 +55,8 @@ export const unneededComponentRule: KindRule = {
       return null;
     const { journey, percentile, ms, actualMs, afterMs } = tightest;
     const { monthlyCost } = node.metrics;
+    const [before, after] = formatLatencyChange(actualMs, afterMs, [{ ms }]);
+    const change = before === after ? `stay at ${after}` : `go from ${before} to ${after}`;
     return {
       title: `All SLOs are met without ${node.name}`,
       evidence: {
@@ -66,7 +68,7 @@ export const unneededComponentRule: KindRule = {
         monthlyCost,
         shareOfCost: monthlyCost && design.monthlyCost ? monthlyCost / design.monthlyCost : null,
       },
-      impact: `The p${formatNumber(percentile)} latency of ${journey.name} would go from ${formatLatencyChange(actualMs, afterMs, [{ ms }]).join(" to ")} (SLO: ${formatDurationMs(ms)}). ${busiest.node.name} would run at ${formatUtilization(busiest.utilization)} utilization. ${node.name} ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)}/month and `}can fail${node.role === "cache" ? " or serve stale data" : ""}.`,
+      impact: `The p${formatNumber(percentile)} latency of ${journey.name} would ${change} (SLO: ${formatDurationMs(ms)}). ${busiest.node.name} would run at ${formatUtilization(busiest.utilization)} utilization. ${node.name} ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)}/month and `}can fail${node.role === "cache" ? " or serve stale data" : ""}.`,
       detection: `In a test without it, ${busiest.node.name} stays below ${formatPercent(utilizationTarget)} utilization.`,
       prevention: `Remove it until ${busiest.node.name} or the SLO requires it, or document its other purpose${node.role === "cache" ? `, such as serving reads while ${busiest.node.name} is down` : ""}.`,
     };

@@ -81,16 +81,14 @@ function Total({ design, report }: ReportViewProps) {
         <Tile tile={doubledCostTile(design, report)} page="prices" />
       </TileGrid>
       <PaneNote>
-        {monthlyByUse === 0 ? (
-          "No costs are usage-based."
-        ) : (
+        {monthlyByUse === 0 ? null : (
           <>
             <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
               {formatMoney(monthlyByUse, report.cost)}
             </MetricLink>{" "}
-            is usage-based, not counting storage.
+            of the total is billed per use, such as requests and data transfer.{" "}
           </>
-        )}{" "}
+        )}
         {isolateRtl(formatCostExclusions(design, { ...report, cost }))}
       </PaneNote>
       {[...warnings, ...notes].map((warning) => (

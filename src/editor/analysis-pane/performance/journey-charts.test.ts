@@ -52,7 +52,7 @@ test("describeAccuracy mentions each latency model once", () => {
 test("loadThresholds lists the knee, the latency SLO's limit, and saturation in order of load", () => {
   const thresholds = loadThresholds({ design, report, journey: journeyOf(report) }, 2);
   expect(thresholds.map(({ label, detail }) => `${label}: ${detail}`)).toEqual([
-    "Knee: latency starts to outgrow throughput",
+    "Knee: latency starts to climb",
     "Max throughput: latency SLO of order",
     "Saturation: Orders API",
   ]);

@@ -16,7 +16,7 @@ export interface LoadThreshold {
   readonly marker?: { readonly label: string; readonly tone: "near" | "over" };
 }
 
-export const kneeText = { label: "Knee", detail: "latency starts to outgrow throughput" };
+export const kneeText = { label: "Knee", detail: "latency starts to climb" };
 
 /** Returns the thresholds of the components that a journey waits for, in order of load. `knee` is the result of `findKneeLoad`. */
 export function loadThresholds(

@@ -114,7 +114,7 @@ function describeNoSinglePoints(findings: readonly Risk[]): string {
   if (acceptedCount > 0) return `None, except ${acceptedCount} that you accepted.`;
   if (findings.some(isOverload)) return "None, but the design can't handle this load.";
   return findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
-    ? "None, but the design can't handle this load after some failures."
+    ? "None, but some outages overload what's left."
     : "None. Requests succeed after any one instance fails, apart from failover time.";
 }
 

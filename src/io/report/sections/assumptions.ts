@@ -78,7 +78,7 @@ function inputBlocks(inputs: readonly RankedInput[]): Blocks {
         ["Source of the range", 170],
       ],
       inputs.map((input, index) => [
-        `${input.title}${input.sharedWith.length === 0 ? "" : ` (varies with ${formatCount(input.sharedWith.length)} more)`}`,
+        `${input.title}${input.sharedWith.length === 0 ? "" : ` (and ${formatCount(input.sharedWith.length)} similar)`}`,
         formatSetting(input.value, input.unit),
         formatInputRange(input),
         likelyMetricNames[input.metric],

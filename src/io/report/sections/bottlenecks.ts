@@ -47,7 +47,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
   if (groups.length === 0) return [];
   const shown = groups.slice(0, limit(6));
   const next = groups[shown.length]?.row;
-  const condition = limitsOf(report) === report ? "" : ", with auto-sizing";
+  const scaling = limitsOf(report) === report ? "" : "scale automatically, or ";
   const anchorOf = nodeAnchors(design);
   const anchors = shown.map(({ all }) => all.flatMap(({ id }) => anchorOf.get(ownerId(id)) ?? []));
   return [
@@ -58,8 +58,8 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
         ["Size", 118],
         ["Utilization", 98, "number"],
         ["p99 latency", 62, "number"],
-        ["Saturates at total traffic", 92, "number"],
-        [`Instances for ${formatUtilization(utilizationTarget)}`, 58, "number"],
+        ["Total traffic at saturation", 78, "number"],
+        [`Instances for ${formatUtilization(utilizationTarget)} utilization`, 72, "number"],
       ],
       shown.map(({ name, row }) => [
         row.resource === null ? name : `${name}: ${row.resource}`,
@@ -75,7 +75,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
       ...describeBottlenecks(design, report, shown.length, false),
       next?.saturatesAtPerSecond == null
         ? ""
-        : `No other component saturates below ${formatThroughput(report, next.saturatesAtPerSecond)}${condition}.`,
+        : `Other components ${scaling}saturate at ${formatThroughput(report, next.saturatesAtPerSecond)} or more.`,
     ),
   ];
 }

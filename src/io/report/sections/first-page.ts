@@ -135,7 +135,7 @@ function actionSection({ design, actions, scalingPlan }: ReportContext): Blocks 
       [
         ["#", 16],
         ["Action", 180],
-        [actions.length > 1 ? "Benefit, after the actions above it" : "Benefit", 230],
+        [actions.length > 1 ? "Added benefit" : "Benefit", 230],
         ["Cost", 84, "number"],
       ],
       actions.map((action, index) => [

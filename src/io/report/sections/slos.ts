@@ -41,9 +41,7 @@ export function sloSection(context: SloContext, withRanges: boolean): Blocks {
       ranked.map((row) => sloRow(context, row, withRanges)),
     ),
     ...caption(
-      withRanges && hasRanges
-        ? "Likely ranges are the 10th to 90th percentile. They cover the cases without an overload."
-        : "",
+      withRanges && hasRanges ? "Likely ranges are the 10th to 90th percentile, assuming no overload." : "",
       formatLoadCaveat(context.report),
       ranked.some((row) => differsFromTile(row, context.report))
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
@@ -96,12 +94,10 @@ function statusOf({ journey, slos }: RankedJourney, verdict: Verdict, likely: Li
   const note = missed.some((slo) => "outcome" in slo) ? formatWorstShare(journey.outcome) : "";
   if (missed.some((slo) => sloOutlook(slo, likely) === null))
     return { text: "Missed", tone: "missed", ...(note && { note, inlineNote: note }) };
-  if (missed.length > 0)
-    return { text: "At risk", tone: "missed", note: "estimate misses it", inlineNote: "estimate misses it" };
+  if (missed.length > 0) return { text: "Likely missed", tone: "missed" };
   if (slos.length === 0) return { text: isFailing(verdict, journey) ? formatOutcome(journey.outcome) : "No SLO" };
   if (!slos.every(isEvaluated)) return { text: "Unknown" };
   const outlooks = slos.map((slo) => sloOutlook(slo, likely));
-  if (outlooks.includes("at risk"))
-    return { text: "At risk", tone: "near", note: "estimate meets it", inlineNote: "estimate meets it" };
+  if (outlooks.includes("at risk")) return { text: "At risk", tone: "near" };
   return { text: outlooks.includes("likely met") ? "Likely met" : "Met", tone: "met" };
 }

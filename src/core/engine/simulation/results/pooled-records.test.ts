@@ -103,7 +103,7 @@ describe("PooledRecords", () => {
     expect(p99).toEqual({
       value: null,
       halfWidth95: null,
-      reason: "This percentile needs 100 observations beyond it, but the runs have only 3.",
+      reason: "The runs are too short for this percentile, which needs 100 slower samples and has 3.",
     });
     const long = new PooledRecords([replication(ramp(2000, 1)), replication(ramp(2200, 1))]);
     const [median] = long.percentiles((record) => long.journey(0)(record).latencyMs, [0.5]);

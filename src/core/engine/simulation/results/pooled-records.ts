@@ -141,6 +141,6 @@ function describeShortfall({ reason, has, needs }: Extract<Estimate, { kind: "to
     case "observations":
       return "No run had any observations.";
     case "tail-observations":
-      return `This percentile needs ${needs} observations beyond it, but the runs have only ${has}.`;
+      return `The runs are too short for this percentile, which needs ${needs} slower samples and has ${has}.`;
   }
 }
