@@ -7,7 +7,9 @@ import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sampleOf } from "../support/sample-size.ts";
@@ -28,7 +30,7 @@ describe("the lead sentence", () => {
   test.each([
     [
       "users 1k/s -> api -> orders db",
-      "Handles 1,000 req/s. Orders DB is the first limit, at about 21,000, assuming 21,800 req/s per instance.",
+      "Handles 1,000 req/s. Orders DB is the first limit, at an assumed 21,800 req/s per instance.",
     ],
     [
       "users 12k/s -> api -> orders db (workload: typical)",
@@ -50,6 +52,16 @@ describe("the lead sentence", () => {
   ])("answers %s", (text, expected) => {
     const { design, report } = solveText(text);
     expect(plain(formatLead(design, report))).toBe(expected);
+  });
+
+  test.each([0.5, 0.93, 1.31, 20])("gives a capacity one value at %d times its saturation point", (multiple) => {
+    const capacityOf = ({ nodes }: HeadlineReport) => nodes.find(({ id }) => id.includes("db"))?.capacityPerSecond ?? 0;
+    const withRate = (rate: number) =>
+      solveText(`users ${Math.round(rate)}/s -> api -> orders db (machine: db.r6g.2xlarge)`);
+    const { design, report } = withRate(multiple * capacityOf(withRate(1000).report));
+    const { detail } = leadSentence(design, report);
+    const capacities = detail.replace(/It gets [\d,]+/, "").match(/\d+,\d{3}/g);
+    expect(new Set(capacities)).toEqual(new Set([formatRate(capacityOf(report)).replace("/s", "")]));
   });
 
   test("names a quota that fails requests before one that delays messages", () => {

@@ -13,8 +13,8 @@ cart service -> postgres
 order service -> stripe: on write`;
 
 test.each([
-  ["users 1k/s -> api -> orders db", /at about 21,000, assuming 21,800\sreq\/s per instance\.$/],
-  ["users 300/s -> api -> orders db", /assuming [\d,]+\sreq\/s per instance\.$/],
+  ["users 1k/s -> api -> orders db", /at an assumed 21,800\sreq\/s per instance\.$/],
+  ["users 300/s -> api -> orders db", /at an assumed [\d,]+\sreq\/s per instance\.$/],
   ["users reads 1k/s -> api -> redis, postgres (capacityPerSecond: 900)", /assuming 80% hits in Redis\.$/],
   [shop, /This assumes 200\swrites\/s to Order service\.$/],
 ])("names the guess that decides %s, and confirming it keeps the limit", (text, ending) => {

@@ -24,7 +24,7 @@ export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null 
   return (
     <section className={styles["status"]} aria-label="Status" data-state={state}>
       <p>
-        {describeNodeLoad(inCallerRequests(design, report, row), report.limitDigits) ?? `It gets ${rate}.`}
+        {describeNodeLoad(inCallerRequests(design, report, row)) ?? `It gets ${rate}.`}
         {split}
         {queries && ` ${queries}`}
       </p>

@@ -14,7 +14,6 @@ import type { Overload } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
-import { digitsOfLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { required } from "#src/core/util/required.ts";
 import { hasDefaultLimit } from "../assumed-limits.ts";
 import { type DecidingGuess, decidingGuess, formatGuess } from "../deciding-guess.ts";
@@ -24,6 +23,7 @@ import {
   formatMaxThroughput,
   isLimitPending,
   limitsOf,
+  maxThroughputOf,
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
@@ -241,7 +241,7 @@ function describeOverload(design: Design, report: HeadlineReport, cause: NodeHea
   const point = report.breakingLoads.find(({ node }) => node === cause.id);
   if (point?.edge != null && point.load <= report.load)
     return `It runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
-  const load = saturates(card.demandUtilization) ? describeNodeLoad(card, report.limitDigits) : null;
+  const load = saturates(card.demandUtilization) ? describeNodeLoad(card) : null;
   return (
     load ?? `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`
   );
@@ -252,16 +252,16 @@ const minImbalance = 1.05;
 
 /**
  * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit.
+ * The capacity has the digits of the demand, as in the tables, so that their ratio is the utilization.
  */
-export function describeNodeLoad(row: NodeHeadline, minDigits?: HeadlineReport["limitDigits"]): string | null {
+export function describeNodeLoad(row: NodeHeadline): string | null {
   const { demandPerSecond, demandUtilization } = row;
   const capacity = demandPerSecond / demandUtilization;
   if (!(capacity > 0 && Number.isFinite(capacity))) return null;
-  const digits = digitsOfLimit(capacity, { digits: minDigits, loads: [demandPerSecond] });
   const demand = formatRateOf(demandPerSecond);
   if (formatRateOf(capacity) === demand) return `It gets ${demand}, which takes all of its capacity.`;
   const verb = saturates(demandUtilization) ? "handles" : "can handle";
-  const format = (limit: number): string => withoutUnitOf(demand, formatMaxRateOf(limit, { digits }));
+  const format = (limit: number): string => withoutUnitOf(demand, formatRateOf(limit));
   const load = `It gets ${demand} and ${verb} about ${format(capacity)}`;
   const imbalance = row.imbalance?.busiestOverMean ?? 1;
   if (!saturates(demandUtilization) || imbalance <= minImbalance) return `${load}.`;
@@ -283,15 +283,35 @@ function healthyAnswer(design: Design, report: HeadlineReport): Answer {
   const hasLimit = limits.loadLimit !== null && !isLimitPending(report);
   const bottleneck = node ?? limits.breakingLoads[0]?.node;
   const guess = hasLimit && bottleneck !== undefined ? decidingGuess(design, report, bottleneck, limits) : null;
-  const limit = describeFirstLimit(design, report, rate);
   const isAtLimit = verdictStatus(design, report) === "near";
   return {
     tone: isAtLimit ? "near" : "plain",
     title: isAtLimit ? `Has no headroom at ${rate}.` : `Handles ${rate}${slos}.`,
-    detail: guess === null ? limit : `${limit.slice(0, -1)}, assuming ${formatGuess(guess)}.`,
+    detail: describeLimitAndGuess(design, report, rate, guess),
     guess,
     node: node == null ? null : ownerId(node),
   };
+}
+
+function describeLimitAndGuess(
+  design: Design,
+  report: HeadlineReport,
+  rate: string,
+  guess: DecidingGuess | null,
+): string {
+  const limit = describeFirstLimit(design, report, rate);
+  if (guess === null) return limit;
+  const { loadLimit } = limitsOf(report);
+  if (loadLimit?.cause === "saturation" && loadLimit.node !== null && roundsGuessDown(report, guess))
+    return `${nodeName(design, ownerId(loadLimit.node))} is the first limit, at an assumed ${formatGuess(guess)}.`;
+  return `${limit.slice(0, -1)}, assuming ${formatGuess(guess)}.`;
+}
+
+/** Whether max throughput is the guessed capacity itself, so that a sentence with both would give it two values. */
+function roundsGuessDown(report: HeadlineReport, { target, unit, value }: DecidingGuess): boolean {
+  if (target.type !== "setting" || unit !== "req/s") return false;
+  const isSameRate = Math.abs((maxThroughputOf(report) ?? 0) / value - 1) < 0.01;
+  return isSameRate && formatMaxThroughput(report) !== formatRateOf(value);
 }
 
 function describeFirstLimit(design: Design, report: HeadlineReport, rate: string): string {
