@@ -2,6 +2,7 @@ import { formatDowntime } from "#src/core/component-api/rules/rule-helpers.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
+  formatCount,
   formatDurationMs,
   formatMultiple,
   formatNumber,
@@ -83,7 +84,8 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.shared-partner-queue": (read) =>
     `All workers block within ${formatDurationMs(read("fullAfterMs"))} of a hang`,
   "structure.stalled-change-stream": (read) => `Writes fail after a stall of ${formatTimeToFull(read)}`,
-  "structure.backlog-blocks-producers": () => "The backlog has no limit",
+  "structure.backlog-blocks-producers": (read) =>
+    `A stall adds ${formatCount(read("backlogPerHour"))} messages per hour`,
   "structure.batch-on-primary": () => "A scan or a lock slows down users",
   "structure.key-skew": () => "Its capacity assumes even keys",
   "structure.read-after-write": () => "Reads go to a replica that lags",

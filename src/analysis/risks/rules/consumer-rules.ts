@@ -40,7 +40,7 @@ export const stalledConsumer = hazardRule({
       nodes: [consumer],
       // Estimate: half of all hangs last long enough.
       budgetImpact: fails(hangMinutesPerYear / 2),
-      title: `A stall in ${consumer.name} fills ${name} and blocks its producers`,
+      title: `${name} can run out of memory or disk during a long stall in ${consumer.name}`,
       evidence: { backlogPerHour },
       impact: `If ${(dependency ?? consumer).name} hangs, the backlog grows by ${formatCount(backlogPerHour)} messages per hour (${formatBytes(backlogPerHour * assumedRecordBytes)} at 1 kB each). Once the broker is out of memory or disk, ${producers} can't publish.`,
       detection: `Queue depth, memory, and free disk space on ${name}.`,
