@@ -71,6 +71,34 @@ describe("design availability, compared with manual calculations", () => {
     expect((second?.downtimeSavedMinutesPerYear ?? 0) / gained(text(3, 1))).toBeCloseTo(1, 9);
   });
 
+  it.each(["queue", "stream", "service"])(
+    "gives a single %s the same count in its improvement and its fixes",
+    (kind) => {
+      const text = (instances: number): DesignText => ({
+        ...designText(
+          [
+            ["api", "service", { instances: 2 }],
+            ["x", kind, { ...twoNines, instances }],
+            ["worker", "worker", { instances: 2 }],
+          ],
+          [
+            ["client", "api"],
+            ["api", "x"],
+            ["x", "worker"],
+          ],
+        ),
+        operation: "write",
+      });
+      const { outages, risks } = reportOf(text(1)).report;
+      const { count = 0, downtimeSavedMinutesPerYear = 0 } =
+        outages.improvements.find(({ node }) => node === "x") ?? {};
+      const fixCounts = risks.flatMap(({ fix }) => fix?.edit.nodeSettings?.["x"]?.["instances"] ?? []);
+      expect(new Set(fixCounts)).toEqual(new Set([count]));
+      const saved = outages.downtimeMinutesPerYear - reportOf(text(count)).report.outages.downtimeMinutesPerYear;
+      expect(downtimeSavedMinutesPerYear / saved).toBeCloseTo(1, 6);
+    },
+  );
+
   it("accounts for load balancer failover, zone outages, and all journeys together", () => {
     const nodes: readonly NodeText[] = [
       ["z1", "availability-zone", threeNines],

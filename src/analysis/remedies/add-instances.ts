@@ -7,7 +7,7 @@ import { splitsRanges } from "#src/core/component-api/partitioning.ts";
 import { describeInstances, redundancyActions, redundantSettings } from "#src/core/component-api/rules/fixes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { countAtTarget, maxSkew, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
+import { clusterSize, countAtTarget, maxSkew, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { minOf } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -203,10 +203,9 @@ export function addRedundancy(context: RemedyContext, node: ResolvedNode): Remed
   return context.setting(node, { type: "redundancy", title, tradeOff }, change.settings);
 }
 
-/** Three nodes are the fewest that can elect a leader. */
 function replicateCluster(context: RemedyContext, node: ResolvedNode): Remedy | null {
   const current = instancesOf(node);
-  const instances = Math.max(3, current);
+  const instances = clusterSize(current);
   const hasOneCopy = node.settings["messageCopies"] === 1;
   if (instances === current && !hasOneCopy) return null;
   const title = `Replicate ${context.nameOf(node)} across ${formatCount(instances)} nodes`;

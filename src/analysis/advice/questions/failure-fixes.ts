@@ -11,7 +11,7 @@ import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-fa
 import type { ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { clusterSize, countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { definedFields, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
@@ -124,10 +124,8 @@ function addSpares(node: NodeFacts, lost: number, isDown: boolean): CandidateFix
     return members < majority ? settingsFix(id, `Run ${majority} members of ${name}`, { members: majority }) : null;
   if (typeof standbys === "number" && standbys < lost && !(Number(replicationFactor) > 1))
     return settingsFix(id, `Run ${name} with ${formatQuantity(lost, "standby")}`, { standbys: lost });
-  const { fix } = setInstancesFix(
-    node,
-    lost + (isDown ? countAtTarget(metrics.demandUtilization * instances) : instances),
-  );
+  const needed = lost + (isDown ? countAtTarget(metrics.demandUtilization * instances) : instances);
+  const { fix } = setInstancesFix(node, node.role === "broker" ? clusterSize(needed) : needed);
   return fix === undefined ? null : { ...fix, node: id };
 }
 

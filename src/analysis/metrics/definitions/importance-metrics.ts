@@ -1,6 +1,7 @@
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatImprovementUnits } from "../text/availability-text.ts";
 import { metricsOf } from "./metric-definition.ts";
 
 const byDerivative = exact(
@@ -47,20 +48,20 @@ type Improvement = AnalysisReport["outages"]["improvements"][number];
 
 export const improvementMetrics = metricsOf<Improvement>()({
   downtimeSavedMinutesPerYear: {
-    title: ({ setting }) => `time with any impact saved by one more ${setting.slice(0, -1)}`,
+    title: (row) => `time with any impact saved with ${formatImprovementUnits(row)}`,
     shortTitle: "Saved per year",
     unit: "minutes",
     digits: 2,
-    formula: "the component's Birnbaum importance × the uptime that one more unit adds × 365.25 days",
+    formula: "the component's Birnbaum importance × the uptime that the new count adds × 365.25 days",
     exactness: byDerivative,
   },
   monthlyCost: {
-    title: ({ setting }) => `cost of one more ${setting.slice(0, -1)}`,
+    title: (row) => `added cost of ${formatImprovementUnits(row)}`,
     shortTitle: "Monthly cost",
     unit: "money",
     digits: 2,
     nullText: "no price",
-    formula: "monthly cost with one more unit − current monthly cost",
+    formula: "monthly cost with the new count − current monthly cost",
     exactness: exact("Quantity × unit price", "Price list"),
   },
 });

@@ -1,3 +1,4 @@
+import { formatImprovementUnits } from "#src/analysis/metrics/text/availability-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureAnswers, FailureExtent, FailureStep } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -97,15 +98,14 @@ function generalAdvice(facts: OutageFacts): string {
   return hasFallback || !callers ? advice : `${advice} Consider adding a fallback in ${callers}.`;
 }
 
-/** Describes the downtime that one more instance would save. Applies only to independent failures. */
+/** Describes the downtime that more instances or standbys would save. Applies only to independent failures. */
 function extraInstanceAdvice({ report, node, extent, reliability, isManaged }: OutageFacts): readonly string[] {
   const found = report.outages.improvements.find((improvement) => improvement.node === node.id);
   const isIndependent = extent === "instance" || reliability.units === 1;
   if (found === undefined || !isIndependent || isManaged || found.downtimeSavedMinutesPerYear < 1) return [];
-  const { setting, downtimeSavedMinutesPerYear, monthlyCost } = found;
-  const noun = setting === "standbys" ? "standby" : "instance";
-  const price = monthlyCost === null ? "" : ` and costs ${formatMoney(monthlyCost)}/month`;
+  const { downtimeSavedMinutesPerYear, monthlyCost } = found;
+  const price = monthlyCost === null ? "" : ` and costs ${formatMoney(monthlyCost)}/month more`;
   return [
-    `One more ${noun} saves ${formatDurationMs(downtimeSavedMinutesPerYear * 60_000, { digits: 2 })} of outages per year${price}.`,
+    `Running ${formatImprovementUnits(found)} saves ${formatDurationMs(downtimeSavedMinutesPerYear * 60_000, { digits: 2 })} of outages per year${price}.`,
   ];
 }

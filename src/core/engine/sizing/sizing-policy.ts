@@ -33,6 +33,11 @@ export function countAtTarget(busy: number, target = utilizationTarget): number 
   return Math.max(1, Math.ceil(busy / target - rounding));
 }
 
+/** Raises the count of a replicated cluster, such as a broker, to the fewest nodes that keep a majority if one fails. */
+export function clusterSize(nodes: number): number {
+  return Math.max(3, nodes);
+}
+
 export function exceedsTarget(utilization: number, target = utilizationTarget): boolean {
   return utilization > target * (1 + rounding);
 }

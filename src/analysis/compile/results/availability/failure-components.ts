@@ -9,6 +9,7 @@ import {
   inSeries,
   kOfNFailureMetrics,
 } from "#src/core/engine/reliability/repairable-units.ts";
+import { clusterSize } from "#src/core/engine/sizing/sizing-policy.ts";
 import { hourMs } from "#src/core/util/time-units.ts";
 import { averageOverZones, type ZoneShare, zoneSharesOf } from "./zone-failures.ts";
 
@@ -114,7 +115,7 @@ export function failureComponentOf(id: string, { unavailability, failuresPerHour
   return { id, availability: 1 - unavailability, unavailability, failuresPerHour };
 }
 
-/** The effect of adding one instance or standby to a node. */
+/** The effect of adding instances or a standby to a node. */
 interface AddedUnit {
   readonly node: ResolvedNode;
   readonly setting: "instances" | "standbys";
@@ -124,8 +125,9 @@ interface AddedUnit {
 }
 
 /**
- * Adds a standby if the component type supports standbys, or else an instance. Returns null if neither can be added, or
- * if a provider's SLA covers the node, because a provider outage affects all instances.
+ * Adds a standby if the component type supports standbys, or else an instance. A broker grows to a whole cluster.
+ * Returns null if neither can be added, or if a provider's SLA covers the node, because a provider outage affects all
+ * instances.
  */
 export function withExtraUnit(resolved: ResolvedDesign, node: ResolvedNode): AddedUnit | null {
   const { kind, rawSettings, settings } = node;
@@ -138,12 +140,14 @@ export function withExtraUnit(resolved: ResolvedDesign, node: ResolvedNode): Add
   if (kind.reliability(rawSettings).basis === "service-level") return null;
   const currentCount = setting === null ? null : settings[setting];
   if (setting === null || typeof currentCount !== "number") return null;
-  const changed = { ...(typeof rawSettings === "object" ? rawSettings : null), [setting]: currentCount + 1 };
+  const isCluster = kind.role === "broker" && setting === "instances";
+  const count = isCluster ? clusterSize(currentCount + 1) : currentCount + 1;
+  const changed = { ...(typeof rawSettings === "object" ? rawSettings : null), [setting]: count };
   if (kind.check(changed).length > 0) return null;
   return {
     node,
     setting,
-    count: currentCount + 1,
+    count,
     failures: nodeFailures(kind, changed, "any-key", zoneSharesOf(resolved, node)),
   };
 }

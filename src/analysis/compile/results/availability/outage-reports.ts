@@ -197,7 +197,7 @@ export function designOutages(system: DesignSystem): Omit<DesignOutageReport, "i
 export type Improvement = Omit<ImprovementReport, "monthlyCost">;
 
 /**
- * Ranks nodes by the availability gained from one more instance or standby, largest first. The gain is exactly the drop
+ * Ranks nodes by the availability gained from the next step in redundancy, largest first. The gain is exactly the drop
  * in the node's unavailability times the probability that the system is up only if that node is (Birnbaum importance).
  */
 export function improvementsOf({ overall: outcome, resolved, components }: DesignSystem): readonly Improvement[] {

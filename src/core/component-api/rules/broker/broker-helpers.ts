@@ -1,3 +1,4 @@
+import { clusterSize } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { DeliveryGuarantee } from "../../delivery-guarantee.ts";
 import type { Finding } from "../failure-rule.ts";
 import { setInstancesFix } from "../fixes.ts";
@@ -20,7 +21,7 @@ export function threeReplicasFix(
   node: NodeFacts,
   { messageCopies }: Pick<BrokerRuleSettings, "messageCopies">,
 ): Pick<Finding, "fix"> {
-  const machines = Math.max(3, instancesOf(node));
+  const machines = clusterSize(instancesOf(node));
   const scaled = setInstancesFix(node, machines);
   if (scaled.fix === undefined || (messageCopies ?? 3) >= 3) return scaled;
   const settings = { instances: machines, messageCopies: 3 };
