@@ -229,6 +229,11 @@ export function fitCaption(caption: string, fontSize: number, width = captionWid
   // "2 replicas" implies the primary, but not the other way around.
   if (caption.startsWith("1 primary, ") && textWidth(caption, fontSize) > width)
     return fitCaption(caption.replace("1 primary, ", ""), fontSize, width);
+  // Without "auto", the count would look like one that the author set.
+  const autoCount = /^([\d,]+) instances, auto/;
+  const [countWithAuto] = autoCount.exec(caption) ?? [];
+  if (countWithAuto !== undefined && textWidth(countWithAuto, fontSize) > width)
+    return fitCaption(caption.replace(autoCount, "$1 auto-sized"), fontSize, width);
   while (clauses.length > 1 && textWidth(clauses.join(""), fontSize) > width) clauses.pop();
   const text = clauses.join("");
   // An instance type's size says more than the name of its service, and a rate needs no noun.
