@@ -62,8 +62,10 @@ export function LoadControl(): ReactNode {
   useEffect(() => pageFieldStore.setDraft("/Load", null), [load]);
 
   function previewRate(rate: number): string | null {
-    if (rate < rateAt(range.min) || rate > rateAt(range.max))
-      return `You can preview ${formatRate(range.min)} to ${formatRate(range.max)} req/s.`;
+    if (rate < rateAt(range.min) || rate > rateAt(range.max)) {
+      const nextStep = plan === null ? "select a client and set its rate" : "change the plan's target load";
+      return `You can preview ${formatRate(range.min)} to ${formatRate(range.max)} req/s. For another load, ${nextStep}.`;
+    }
     preview(rate === rateAt(1) ? 1 : rate / peakRate);
     return null;
   }
