@@ -15,7 +15,9 @@ interface GuessFieldProps {
 
 /** Ends the answer's sentence with its guess. Enter sets the number, and so does leaving the field after a change. */
 export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
-  const { name, unit, suffix } = guess;
+  const { target, name, unit, suffix } = guess;
+  const isCapacity = target.type === "setting" && target.key === "capacityPerSecond";
+  const basis = isCapacity ? "A guess for the current mix of reads and writes" : "A guess";
   const session = useSessionCommands();
   const errorId = useId();
   const [typed, setTyped] = useState<string | null>(null);
@@ -66,7 +68,7 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
         aria-label={`Assumed ${name}`}
         aria-invalid={error !== null}
         aria-describedby={error === null ? undefined : errorId}
-        title="A guess. Type the real value, or press Enter to confirm it."
+        title={`${basis}. Type the real value, or press Enter to confirm it.`}
         inputMode="decimal"
         autoComplete="off"
         spellCheck={false}
