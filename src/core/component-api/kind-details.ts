@@ -1,4 +1,4 @@
-/** What features that load on demand need to know about a component type. Its definition loads at startup. */
+/** Facts about a component type for features that load on demand. Its definition loads at startup. */
 export interface KindDetails {
   /** IDs of the guide pages that its reference page links to, besides those that list the type in `kinds`. */
   readonly guidePages?: readonly string[];
