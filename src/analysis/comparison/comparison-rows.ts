@@ -13,7 +13,7 @@ import type { MetricTile } from "#src/analysis/metrics/metric-tile.ts";
 import { formatJourneyAvailability, formatSloValues, isUnscaled } from "#src/analysis/metrics/text/format-verdict.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { headlineJourneys, isFailing, lacksLatency, selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
+import { lacksLatency, mostFailingRow, selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -22,7 +22,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { descending, maxBy, unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, NO_VALUE } from "#src/core/util/format.ts";
 import { changesTraffic, failsAtLoad, formatOfferedRate } from "./compared-load.ts";
 import { comparedJourneyIds, type JourneyMetric, mostChangedJourney } from "./most-changed-journey.ts";
@@ -42,7 +42,7 @@ export function comparisonRows(columns: Columns): readonly ComparisonRow[] {
   const [baseline] = columns;
   const reports = columns.flatMap(({ report }) => report ?? []);
   const hasOtherTraffic = columns.some(({ design }) => changesTraffic(baseline.design, design));
-  const hasFailures = reports.some(hasFailedRequests);
+  const hasFailures = reports.some((report) => mostFailingRow(report) !== null);
   const hasOverloads = reports.some((report) => overloadedComponents(report).length > 0);
   const hasSlos = reports.some(({ verdict }) => verdict.slos.length > 0);
   const rows = [
@@ -116,16 +116,11 @@ function overloadCell(design: Design, report: AnalysisReport): Reading {
   return { text: formatCount(length), note, status: statusOf(length > 0), badness: length };
 }
 
-function hasFailedRequests(report: AnalysisReport): boolean {
-  const worst = selectedOrWorstRow(report, null, "availability");
-  return worst !== null && isFailing(report.verdict, worst);
-}
-
 function failureCell(_: Design, report: AnalysisReport): Reading {
   const outcome = designOutcome(report.journeys);
   if (outcome === null) return { text: "Not checked" };
   const { failed } = sharesOf(outcome);
-  return { text: formatShare(failed), status: statusOf(hasFailedRequests(report)), badness: failed };
+  return { text: formatShare(failed), status: statusOf(mostFailingRow(report) !== null), badness: failed };
 }
 
 function costCell(design: Design, report: AnalysisReport, columns: Columns): Reading {
@@ -190,18 +185,12 @@ function journeyRow(columns: Columns, id: string, metric: JourneyMetric): Compar
   return comparisonRow(columns, metric === "latency" ? "p99 latency" : "Availability", read, journeyName(design, id));
 }
 
-/** If requests fail, the availability tile shows that instead, so this returns the least available journey. */
-function tileJourney(report: AnalysisReport, metric: JourneyMetric): string | undefined {
-  if (metric === "latency" || !hasFailedRequests(report)) return selectedOrWorstRow(report, null, metric)?.id;
-  return maxBy(headlineJourneys(report, metric), ({ availability }) => -availability)?.id;
-}
-
 /** Leads with the journey of each design's tile and the one that differs most. Others get a row if they differ. */
 function journeyRows(columns: Columns, metric: JourneyMetric): readonly ComparisonRow[] {
   const reports = columns.flatMap(({ report }) => report ?? []);
   // Only a proposal has an ID. Its tiles appear beside the table, so its journey comes first.
   const ordered = columns.toSorted(descending(({ id }) => Number(id !== undefined)));
-  const worst = unique(ordered.flatMap(({ report }) => (report && tileJourney(report, metric)) ?? []));
+  const worst = unique(ordered.flatMap(({ report }) => (report && selectedOrWorstRow(report, null, metric)?.id) ?? []));
   const ranked = unique([...worst, mostChangedJourney(reports, metric)]).filter((id) => id !== undefined);
   // An overload changes many journeys at once, so none of them stands out.
   const primary = worst.length > 1 && reports.some(({ verdict }) => verdict.overloaded) ? worst : ranked;

@@ -46,7 +46,7 @@ import {
   sortWorstFirst,
 } from "./text/format-verdict.ts";
 import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
-import { isFailing, lacksLatency, selectedOrWorstRow } from "./worst-journey.ts";
+import { lacksLatency, mostFailingRow, selectedOrWorstRow } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -206,9 +206,9 @@ export function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: stri
 
 /** Replaces the availability tile if requests fail with all components up. It covers every journey. */
 function failureTile(design: Design, report: HeadlineReport): MetricTile | null {
-  const worst = selectedOrWorstRow(report, null, "availability");
+  const worst = mostFailingRow(report);
   const total = designOutcome(report.journeys);
-  if (worst === null || total === null || !isFailing(report.verdict, worst)) return null;
+  if (worst === null || total === null) return null;
   const value = formatShare(sharesOf(total).failed);
   return {
     label: "Failed requests",

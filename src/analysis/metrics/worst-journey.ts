@@ -3,12 +3,13 @@ import { journeyIdOf } from "#src/core/design/ids.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
-import type { Verdict } from "#src/core/results/verdict-report.ts";
+import type { SloResult, Verdict } from "#src/core/results/verdict-report.ts";
 import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
+type JourneyWithRows<Row> = JourneyHeadline & { readonly services?: readonly Row[] };
 type Metric = "latency" | "availability";
 
 interface JourneyTraffic {
@@ -34,10 +35,28 @@ export function headlineJourneys<Journey extends JourneyHeadline>(
   );
 }
 
+function failedShareOf({ outcome }: JourneyHeadline): number {
+  return outcome === null ? 0 : roundToDigits(sharesOf(outcome).failed, 6);
+}
+
+function hasSlo({ slos }: Verdict, { id }: JourneyHeadline, metric: Metric): boolean {
+  return slos.some((slo) => slo.type === metric && slo.journey === id);
+}
+
+/** Returns the journey or row with the largest share of failed requests. In a tie, it prefers one with an SLO. */
+export function mostFailing<Journey extends JourneyHeadline>(
+  verdict: Verdict,
+  journeys: readonly Journey[],
+  metric: Metric,
+): Journey | undefined {
+  const sloRank = (journey: Journey): number => Number(hasSlo(verdict, journey, metric));
+  return journeys.toSorted((a, b) => failedShareOf(b) - failedShareOf(a) || sloRank(b) - sloRank(a))[0];
+}
+
 /**
- * Returns the selected journey, or else a failing or overloaded one, or else the one that does worst against its SLO.
- * Without SLOs, that's the slowest or least available journey. Prefers journeys with traffic, and returns null if the
- * report has no journeys.
+ * Returns the selected journey, or else the one that does worst against its SLO. Without SLOs, that's the slowest or
+ * least available journey. For latency, an overloaded journey comes first. Prefers journeys with traffic, and returns
+ * null if the report has no journeys.
  */
 export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   report: JourneyResults<Journey>,
@@ -48,36 +67,58 @@ export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
   if (selected !== undefined) return selected;
   const { verdict } = report;
   const journeys = headlineJourneys(report, metric);
-  const hasSlo = (id: string): number => Number(verdict.slos.some((slo) => slo.type === metric && slo.journey === id));
-  const failedShare = ({ outcome }: Journey): number =>
-    outcome === null ? 0 : roundToDigits(sharesOf(outcome).failed, 6);
-  const [failing] = journeys
-    .filter((journey) => (metric === "latency" ? lacksLatency(verdict, journey) : isFailing(verdict, journey)))
-    .sort((a, b) => failedShare(b) - failedShare(a) || hasSlo(b.id) - hasSlo(a.id));
-  if (failing !== undefined) return failing;
+  const overloaded = metric === "latency" ? journeys.filter((journey) => lacksLatency(verdict, journey)) : [];
+  if (overloaded.length > 0) return mostFailing(verdict, overloaded, metric) ?? null;
+  // Availability is that of the design with its overload fixed, so an overload must not change which journey is shown.
+  const countsErrors = !journeys.some((journey) => isFailing(verdict, journey));
   const active = indexById(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0));
-  const [slo] = sortWorstFirst(verdict.slos.filter((each) => each.type === metric && active.has(each.journey)));
+  const slos = verdict.slos
+    .filter((slo) => slo.type === metric && active.has(slo.journey))
+    .map((slo) => (countsErrors ? slo : withoutErrors(slo)));
+  const [slo] = sortWorstFirst(slos);
+  const unavailability = (journey: Journey): number =>
+    1 - journey.availability + (countsErrors ? failedShareOf(journey) : 0);
   const badness = (journey: Journey): number =>
-    metric === "availability" ? 1 - journey.availability + failedShare(journey) : (journey.latencyMs.p99 ?? 0);
+    metric === "availability" ? unavailability(journey) : (journey.latencyMs.p99 ?? 0);
   const worst = slo === undefined || slo.type === "budget" ? maxBy(active.values(), badness) : active.get(slo.journey);
   return worst ?? journeys[0] ?? null;
+}
+
+function withoutErrors(slo: SloResult): SloResult {
+  return slo.type === "availability" ? { ...slo, actual: slo.outagesOnly ?? slo.actual } : slo;
 }
 
 /**
  * Like `selectedOrWorstJourney`, but picks among the rows of the journey table. A journey's total stands for its rows
  * only if it's selected or has an SLO.
  */
-export function selectedOrWorstRow<Journey extends JourneyHeadline & { readonly services?: readonly Journey[] }>(
+export function selectedOrWorstRow<Journey extends JourneyWithRows<Journey>>(
   report: JourneyResults<Journey>,
   selectedId: string | null,
   metric: Metric,
 ): Journey | null {
   const selected = findRow<Journey>(report.journeys, selectedId);
-  if (selected !== undefined) return selected;
-  const hasSlo = ({ id }: Journey): boolean =>
-    report.verdict.slos.some((slo) => slo.type === metric && slo.journey === id);
-  const journeys = report.journeys.flatMap((journey) => (hasSlo(journey) ? [journey] : rowsOf<Journey>([journey])));
-  return selectedOrWorstJourney({ verdict: report.verdict, journeys }, null, metric);
+  return selected ?? selectedOrWorstJourney(byRow(report, metric), null, metric);
+}
+
+/** Returns the row that fails the most requests with all components up. Null if no row fails. */
+export function mostFailingRow<Journey extends JourneyWithRows<Journey>>(
+  report: JourneyResults<Journey>,
+): Journey | null {
+  const { verdict } = report;
+  const rows = headlineJourneys(byRow(report, "availability"), "availability");
+  const failing = rows.filter((row) => isFailing(verdict, row));
+  return mostFailing(verdict, failing, "availability") ?? null;
+}
+
+function byRow<Journey extends JourneyWithRows<Journey>>(
+  { journeys, verdict }: JourneyResults<Journey>,
+  metric: Metric,
+): JourneyResults<Journey> {
+  const rows = journeys.flatMap((journey) =>
+    hasSlo(verdict, journey, metric) ? [journey] : rowsOf<Journey>([journey]),
+  );
+  return { verdict, journeys: rows };
 }
 
 /** Whether a journey has no latency, or an overload fails so many requests that the latency of the rest misleads. */

@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { formatLiveFailures, isJourneyDown } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { isFailing } from "#src/analysis/metrics/worst-journey.ts";
+import { isFailing, mostFailing } from "#src/analysis/metrics/worst-journey.ts";
 import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -41,11 +41,16 @@ export function p99Of(headline: HeadlineReport | null, id: string | null): P99 {
   return { text, problem: isMissed ? missedSloText : null };
 }
 
-/** Returns the ID of the line's cell that has a problem, or else of its slowest one. */
+/** Returns the ID of the line's cell that fails the most, or else of its slowest one. A missed SLO comes first. */
 export function worstCellOf(headline: HeadlineReport | null, { cells }: TrafficLine): string | null {
   const ids = Object.values(cells).flatMap(({ id }) => id ?? []);
-  const latencyOf = (id: string): number => findRow<JourneyHeadline>(headline?.journeys, id)?.latencyMs.p99 ?? 0;
-  return ids.find((id) => p99Of(headline, id).problem !== null) ?? maxBy(ids, latencyOf) ?? null;
+  if (headline === null) return ids[0] ?? null;
+  const { verdict, journeys } = headline;
+  const rows = ids.flatMap((id) => findRow<JourneyHeadline>(journeys, id) ?? []);
+  const failing = rows.filter((row) => isFailing(verdict, row));
+  const missing = rows.filter(({ id }) => p99Of(headline, id).problem !== null);
+  const slowest = maxBy(missing.length > 0 ? missing : rows, ({ latencyMs }) => latencyMs.p99 ?? 0);
+  return (mostFailing(verdict, failing, "latency") ?? slowest)?.id ?? ids[0] ?? null;
 }
 
 /** Shows a row's p99 latency. A click opens the steps of its slowest requests. */

@@ -1,13 +1,12 @@
 import { useState } from "react";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
-import { findRow } from "#src/core/results/journey-rows.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { showCapacityPlan } from "#src/editor/ui-store/open-question.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useReport, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { JourneyChoice } from "../journey-choice.tsx";
@@ -26,12 +25,11 @@ export function PerformanceTab() {
   const design = useDesign();
   const report = useReport();
   const hasProblems = useSession((state) => state.analysisProblems.length > 0);
-  const selectedId = useUi(selectedJourneySlice);
-  const selectedRowId = useSelectedRow();
-  // The tab opens on the worst journey, and stays on it if an edit makes another one worse.
+  const selectedId = useSelectedRow();
+  // The tab opens on the row of the latency tile, and stays on it if an edit makes another one worse.
   const [shownId, setShownId] = useState<string | null>(null);
-  const journey = report === null ? null : selectedOrWorstJourney(report, selectedId ?? shownId, "latency");
-  if (journey !== null && journey.id !== shownId) setShownId(journey.id);
+  const row = report && selectedOrWorstRow(report, selectedId ?? shownId, "latency");
+  if (row !== null && row.id !== shownId) setShownId(row.id);
   if (!hasTraffic(design)) {
     return (
       <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>
@@ -39,15 +37,15 @@ export function PerformanceTab() {
       </EmptyState>
     );
   }
-  if (report === null || journey === null) {
+  if (report === null || row === null) {
     return (
       <TabBody>
         <PaneNote>{hasProblems ? "Fix the errors above to see the results." : "Analyzing the design."}</PaneNote>
       </TabBody>
     );
   }
+  const journey = findById(report.journeys, journeyIdOf(row.id)) ?? row;
   const view = { design, report, journey };
-  const row = findRow(report.journeys, selectedRowId) ?? journey;
   const { p50, p99 } = row.latencyMs;
   const method = row.exactness.kind === "simulated" ? ", simulated" : "";
   const summary =

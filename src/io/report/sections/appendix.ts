@@ -2,7 +2,7 @@ import { setInDesign, settingAssumptions } from "#src/analysis/metrics/definitio
 import { explainMetric, type MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
-import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
@@ -115,7 +115,7 @@ export const solutionLabels = { exact: "closed form", approximation: "approximat
 /** Lists the formulas of the three headline metrics and the queueing model of each component. */
 export function methodologyAppendix(context: ReportContext): Blocks {
   const { design, report } = context;
-  const worst = selectedOrWorstJourney(report, null, "availability");
+  const worst = selectedOrWorstRow(report, null, "availability");
   const keyMetrics: readonly MetricReference[] = [
     { of: "design", figure: "maxThroughput" },
     { of: "outages", id: worst?.id ?? null, figure: "downtimeMinutesPerYear" },

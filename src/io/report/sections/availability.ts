@@ -1,6 +1,6 @@
 import { availabilityCaveat, formatDowntime } from "#src/analysis/metrics/text/availability-text.ts";
 import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
-import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import { describeTransition } from "#src/analysis/what-if/describe-journey-impact.ts";
 import { describeDetection } from "#src/analysis/what-if/drill/describe-detection.ts";
 import { formatFailureFrequency } from "#src/analysis/what-if/drill/describe-failure.ts";
@@ -105,7 +105,7 @@ function describeImpact(design: Design, consequence: Consequence): string {
 
 function headline({ design, report }: ReportContext): string {
   const { outages } = report;
-  const worst = selectedOrWorstJourney(report, null, "availability");
+  const worst = selectedOrWorstRow(report, null, "availability");
   if (worst === null || outages.downtimeMinutesPerYear === 0) return "No downtime is expected.";
   return `Expected downtime of ${journeyName(design, worst.id)} is ${formatDowntime(worst)}/year, weighted by failed requests. Time with any impact on any journey is ${formatDowntime(outages)}/year. ${availabilityCaveat}`;
 }

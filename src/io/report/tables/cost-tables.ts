@@ -10,6 +10,7 @@ import {
 import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
+import { rowsOf } from "#src/core/results/journey-rows.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { familyName } from "#src/core/util/group-similar-rows.ts";
@@ -76,8 +77,9 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
 
 export function journeyCostTable({ design, report }: Context): Blocks {
   const { idleMonthlyCost = 0 } = report.cost;
-  const costColumns = costColumnsOf(report.cost, [...report.journeys, { monthlyCost: idleMonthlyCost }]);
-  const rows = report.journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
+  const journeys = rowsOf(report.journeys);
+  const costColumns = costColumnsOf(report.cost, [...journeys, { monthlyCost: idleMonthlyCost }]);
+  const rows = journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
     const { cell } = metricCells(journeyCostMetrics, journey, { of: "journey-cost", id: journey.id });
     return {
       Journey: journeyName(design, journey.id),

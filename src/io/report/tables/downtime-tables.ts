@@ -13,6 +13,7 @@ import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
@@ -51,7 +52,7 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
     ),
     ...titledTable(
       "Availability by journey",
-      report.journeys.map((each) => journeyRow(context, each)),
+      rowsAndSloTotals(report).map((each) => journeyRow(context, each)),
       "Downtime weights each outage by the requests that it fails.",
       availabilityCaveat,
     ),
@@ -97,8 +98,9 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
 
 function journeyRow({ design, report }: Context, journey: JourneyReport): TableRow {
   const { id } = journey;
-  const target = availabilityTargetOf(design, design.journeys.get(id));
-  const isMissed = journey.meetsAvailabilityTarget === false;
+  // An SLO applies to a journey's total, and not to its rows.
+  const target = design.journeys.has(id) ? availabilityTargetOf(design, design.journeys.get(id)) : undefined;
+  const isMissed = target !== undefined && journey.meetsAvailabilityTarget === false;
   const { cell, columns } = metricCells(outageMetrics, journey, { of: "outages", id });
   return {
     Journey: {
