@@ -61,6 +61,9 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
         isSortable
         noteOf={(index) => <InstanceCount design={design} row={required(rows[index], "component")} />}
       />
+      {report.verdict.overloaded ? (
+        <PaneNote>Rates, counts, and costs follow demand, so they include requests that an overload fails.</PaneNote>
+      ) : null}
       <div className={styles["footer"]}>
         <SegmentedControl label="Columns" value={columnSet} options={columnSets} onChange={setColumnSet} />
       </div>
