@@ -1,13 +1,16 @@
 import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { type NamedRows, nameRows } from "#src/analysis/paths/name-rows.ts";
+import { splitByService } from "#src/analysis/paths/split-by-service.ts";
+import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { isDown, type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { idsOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import type { Consequence, DownRows, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
+import type { Consequence, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "./outcome-change.ts";
 
 /** The one statement of an outage's impact, as a clause: "Checkout is down, and 20% of requests fail". */
@@ -18,19 +21,30 @@ export function describeOutageImpact(design: Design, impact: Consequence | Inter
     return usual > minErrorRate ? `${describeOutcome(before)}, as usual` : "no requests fail";
   if (isDown(after)) return describeOutcome(after);
   const total = describeChange(impact, "requests");
-  const down = describeDownJourneys(design, journeys, "loss" in impact ? impact.downRows : []);
+  const down = describeDownJourneys(design, journeys, impact.downRows);
   return down === null ? total : `${down}, and ${total}`;
 }
 
+type JourneyResults = readonly Pick<JourneyConsequence, "id" | "after">[];
+
+/** Returns the rows of the journey table whose whole journey is down. */
+export function downRowIds(design: Design, journeys: JourneyResults): readonly string[] {
+  const down = idsOf(journeys.filter(({ after }) => isDown(after)));
+  return down.flatMap((id) => {
+    const rows = [...splitByService(design).journeys.keys()].filter((row) => journeyIdOf(row) === id);
+    return rows.length > 0 ? rows : id;
+  });
+}
+
+/** Names what's down by the rows of the journey table, as the risks do. */
 export function describeDownJourneys(
   design: Design,
-  journeys: readonly Pick<JourneyConsequence, "id" | "after">[],
-  rows: readonly DownRows[] = [],
+  journeys: JourneyResults,
+  rows: readonly NamedRows[] = nameRows(design, downRowIds(design, journeys)),
 ): string | null {
-  const down = journeys.filter((journey) => isDown(journey.after)).map(({ id }) => journeyName(design, id));
-  const names = [...down, ...rows.map(({ name }) => name)];
-  const verb = names.length === 1 && rows.length === 0 ? "is" : "are";
-  return names.length === 0 ? null : `${formatNameList(names)} ${verb} down`;
+  const ids = rows.flatMap((each) => each.ids);
+  const isOneJourney = ids.length === 1 && ids.every((id) => design.journeys.has(id));
+  return rows.length === 0 ? null : `${listNames(rows)} ${isOneJourney ? "is" : "are"} down`;
 }
 
 function describeChange({ before, after }: OutcomeChange, requests: string): string {

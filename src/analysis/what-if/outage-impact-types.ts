@@ -1,3 +1,4 @@
+import type { NamedRows } from "#src/analysis/paths/name-rows.ts";
 import type { OutcomeChange } from "#src/core/engine/model/journey-outcome.ts";
 import type { Outage } from "./outage.ts";
 
@@ -15,8 +16,8 @@ export interface Consequence extends OutcomeChange {
   readonly verdict: Verdict;
   /** The affected journeys, worst first. */
   readonly journeys: readonly JourneyConsequence[];
-  /** Set if rows of the journey table are down although their journeys aren't. */
-  readonly downRows?: readonly DownRows[];
+  /** All rows of the journey table that are down. Set only if some are down although their journeys aren't. */
+  readonly downRows?: readonly NamedRows[];
   /** The impact during failover, or null if there's no failover. */
   readonly interruption: Interruption | null;
   /** Set if routers keep sending requests to failed instances for this long. Only `transition` has those errors. */
@@ -55,12 +56,6 @@ export interface Consequence extends OutcomeChange {
   readonly meetsRecoveryTime: boolean | null;
 }
 
-/** One row of the journey table, or several of one service. */
-export interface DownRows {
-  readonly name: string;
-  readonly ids: readonly string[];
-}
-
 interface CallRate {
   readonly node: string;
   readonly callsPerSecond: number;
@@ -79,6 +74,7 @@ export interface RecoveryDelay {
 export interface Interruption extends OutcomeChange {
   readonly lastsMs: number;
   readonly journeys: readonly JourneyConsequence[];
+  readonly downRows?: Consequence["downRows"];
   /** Set if failovers end at different times. The outcomes and journeys above are those of the first phase. */
   readonly phases?: readonly Interruption[];
 }

@@ -97,9 +97,9 @@ export function timedRows(
         const failsAsUsual = after && usualFailures !== null && failedShareOf(after) > tailShare;
         if (failsAsUsual) return [formatWorstShare(after.after), failsTail(after)];
         // If the slowest requests fail, the p99 of the others would read as an improvement.
-        const isLower = p99Ms < (before.latencyMs.p99 ?? 0);
+        const showsShare = !showsCounts && p99Ms < (before.latencyMs.p99 ?? 0);
         if (after && failsTail(after))
-          return [isLower ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
+          return [showsShare ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
         const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
         const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];

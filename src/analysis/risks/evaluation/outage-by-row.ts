@@ -1,10 +1,12 @@
+import { nameRows } from "#src/analysis/paths/name-rows.ts";
 import { rowAnalysisOf } from "#src/analysis/paths/service-reports.ts";
 import type { DesignFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { journeyIdOf, parseRowId } from "#src/core/design/ids.ts";
-import { journeyName, serviceRequestsName } from "#src/core/design/names.ts";
-import { outcomeOf, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { type JourneyOutcome, outcomeOf, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { descending, findById, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, findById, groupBy, lookUpAll, sumBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { StructureContext } from "./structural-rule.ts";
 
 interface OutageOfRows {
@@ -15,6 +17,8 @@ interface OutageOfRows {
 interface Row {
   readonly facts: JourneyFacts;
   readonly errorRate: number;
+  /** The outcome during the outage, if it was solved for this whole journey. */
+  readonly outcome?: JourneyOutcome | undefined;
 }
 
 /** The structure explains a solved outage if their error rates differ by at most this much. */
@@ -44,24 +48,37 @@ export function outageByRow(context: StructureContext, nodeId: string, outage: O
     return Math.abs(failed / journey.offeredPerSecond - expected) <= maxDifference ? rows : [];
   }
 
-  const rows = mergeOperations(context, design.journeys.flatMap(rowsOf));
-  const isSplit = (id: string): boolean => design.journeys.some((each) => each.id === id && rowsOf(each).length > 0);
-  const failing = rows.flatMap(({ facts, errorRate }) => (errorRate > 0 ? { id: facts.id, errorRate } : []));
-  const journeys = [...outage.journeys.filter(({ id }) => !isSplit(id)), ...failing];
+  const rows = design.journeys.flatMap((journey) => {
+    const own = rowsOf(journey);
+    const { errorRate = 0, outcome } = findById(outage.journeys, journey.id) ?? {};
+    return own.length > 0 ? own : [{ facts: journey, errorRate, outcome }];
+  });
+  const named = mergeOperations(context, rows);
+  const failing = named.flatMap(({ facts: { id }, errorRate, outcome }) =>
+    errorRate > 0 || outcome ? { id, errorRate, ...(outcome && { outcome }) } : [],
+  );
   return {
-    design: { journeys: [...design.journeys.filter(({ id }) => !isSplit(id)), ...rows.map(({ facts }) => facts)] },
-    outage: { ...outage, journeys: journeys.sort(descending(({ errorRate }) => errorRate)) },
+    design: { journeys: named.map(({ facts }) => facts) },
+    outage: { ...outage, journeys: failing.sort(descending(({ errorRate }) => errorRate)) },
   };
 }
 
 /** Names a service once if all of its rows fare the same. */
 function mergeOperations({ resolved }: StructureContext, rows: readonly Row[]): readonly Row[] {
-  return [...groupBy(rows, ({ facts }) => parseRowId(facts.id).serviceId ?? "")].flatMap(([serviceId, own]) => {
-    const [first] = own;
-    if (first === undefined || own.some(({ errorRate }) => errorRate !== first.errorRate)) return own;
+  const byId = new Map(rows.map((row) => [row.facts.id, row]));
+  const alike = groupBy(rows, ({ errorRate, outcome }) => (outcome ? sharesOf(outcome).failed : errorRate));
+  const groups = [...alike.values()].flatMap((own) =>
+    nameRows(
+      resolved.design,
+      own.map(({ facts }) => facts.id),
+    ),
+  );
+  return groups.map(({ name, ids }): Row => {
+    const own = lookUpAll(byId, ids);
+    const first = required(own[0], "row");
+    if (own.length === 1) return { ...first, facts: { ...first.facts, name } };
     const offeredPerSecond = sumBy(own, ({ facts }) => facts.offeredPerSecond);
     const outcome = outcomeOf(offeredPerSecond, sharesOf(first.facts.outcome));
-    const name = serviceRequestsName(resolved.design, serviceId);
-    return [{ ...first, facts: { ...first.facts, name, offeredPerSecond, outcome } }];
+    return { errorRate: first.errorRate, facts: { ...first.facts, name, offeredPerSecond, outcome } };
   });
 }

@@ -1,0 +1,41 @@
+import type { Design } from "#src/core/design/document.ts";
+import { parseRowId } from "#src/core/design/ids.ts";
+import { journeyName, serviceRequestsName } from "#src/core/design/names.ts";
+import { appendTo } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import { splitByService } from "./split-by-service.ts";
+import { trafficTableOf } from "./traffic-table.ts";
+
+/** One row of the journey table, or all rows of one service. */
+export interface NamedRows {
+  readonly name: string;
+  readonly ids: readonly string[];
+}
+
+/** Returns the rows of each service that a journey branches to. They include whole journeys in that service's line. */
+const rowsByServiceOf = memoize((design: Design): ReadonlyMap<string, readonly string[]> => {
+  const rows = new Map<string, string[]>();
+  for (const id of splitByService(design).journeys.keys()) {
+    const { serviceId } = parseRowId(id);
+    if (serviceId !== null) appendTo(rows, serviceId, id);
+  }
+  if (rows.size === 0) return rows;
+  for (const { service, cells } of trafficTableOf(design).flatMap(({ lines }) => lines)) {
+    const journeyIds = Object.values(cells).flatMap(({ journey }) => journey?.id ?? []);
+    if (service !== null) rows.get(service.id)?.push(...journeyIds);
+  }
+  return rows;
+});
+
+/** Names journeys and rows that fare the same, such as in an outage. A service is named once if all its rows do. */
+export function nameRows(design: Design, ids: readonly string[]): readonly NamedRows[] {
+  const rowsByService = rowsByServiceOf(design);
+  const nameOne = (id: string): NamedRows => ({ name: journeyName(design, id), ids: [id] });
+  const ofServices = [...rowsByService].flatMap(([serviceId, rows]): readonly NamedRows[] => {
+    const included = rows.filter((id) => ids.includes(id));
+    if (included.length < rows.length) return included.map(nameOne);
+    return [{ name: serviceRequestsName(design, serviceId), ids: rows }];
+  });
+  const named = new Set(ofServices.flatMap((rows) => rows.ids));
+  return [...ids.filter((id) => !named.has(id)).map(nameOne), ...ofServices];
+}
