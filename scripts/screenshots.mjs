@@ -1,4 +1,4 @@
-// npm run screenshots: builds the editor, follows the docs in a browser, and regenerates their screenshots.
+// npm run screenshots: builds the editor, follows the docs in a browser, and regenerates their images.
 import "./lib/node-version.mjs";
 import { exitWithParent } from "#src/server/startup.mjs";
 import { ensureInstalled } from "./install.mjs";
