@@ -18,6 +18,7 @@ import { formatCommandReference } from "./command-reference.ts";
 import { formatComponentTypes } from "./component-types.ts";
 import { formatKeyTables, listKeys } from "./design-file-keys.ts";
 import { codeBlock, formatTable, inlineCode, readCodeBlocks, readText } from "./pages.ts";
+import { workedExamples } from "./worked-examples.ts";
 
 function formatServerConfigs(): string {
   const key = "Content-Security-Policy";
@@ -132,4 +133,5 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
     return codeBlock("text", formatAnalysisResponse(design, {}, false).lines.slice(0, 5).join("\n"));
   },
   headers: formatServerConfigs,
+  ...workedExamples,
 };

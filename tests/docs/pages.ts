@@ -33,3 +33,11 @@ export const codeBlock = (language: string, text: string): string => `\`\`\`${la
 
 export const readCodeBlocks = (path: string, language: string): readonly string[] =>
   [...readText(path).matchAll(new RegExp(`^\`\`\`${language}\n(.*?)\n\`\`\``, "gms"))].map(([, code = ""]) => code);
+
+/** Returns the last code block above the generated section `name`. */
+export function readCodeBlockAbove(path: string, name: string): string {
+  const [above = ""] = readText(path).split(`<!-- from: ${name} -->`);
+  const code = [...above.matchAll(/^```\w+\n(.*?)\n```/gms)].at(-1)?.[1];
+  if (code === undefined) throw new Error(`${path} has no example above the section "${name}".`);
+  return code;
+}
