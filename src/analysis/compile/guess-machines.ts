@@ -15,7 +15,8 @@ import type { Vendor } from "#src/core/design/prices.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { filterKeys, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { required } from "#src/core/util/required.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { minimumUtilizations } from "./auto-size-counts.ts";
@@ -62,7 +63,7 @@ const failoverKeys = ["replication", "failureDetectionMs", "promotionMs"];
 const guessedDesigns = new WeakMap<Design, Design>();
 
 /**
- * Returns a copy of a sketch with small machines for the components that have little traffic. Never persist the result.
+ * Returns a copy of a sketch with small machines for the systems that have little traffic. Never persist the result.
  * Changing the copy's traffic doesn't resize it.
  */
 export function withGuessedMachines(design: Design, catalog: Catalog): Design {
@@ -131,27 +132,29 @@ function sizingRateOf(design: Design, journey: Journey): number {
 }
 
 /**
- * Returns a lookup of the peak rate of the traffic that reaches a node. A client's reads count in full, and so do its
- * writes, so that dividing them into journeys changes no machine. It isn't the node's own rate, which a cache or
- * another guess can lower. A node without traffic gets the design's total.
+ * Returns a lookup of the peak rate of a node's system: the journeys that a chain of shared components links to it. A
+ * rate of its own would give equal components different machines, and resize the quiet ones of a large design when its
+ * load changes. A node without traffic gets the design's total.
  */
 function ratesByNode(design: Design, catalog: Catalog): (id: string) => number {
   const compiled = compileDesign(design, catalog);
   if (!compiled.ok) return () => Number.POSITIVE_INFINITY;
   const { model, resolved } = compiled.value;
-  const rates = new Map<string, number>();
-  let total = 0;
   const journeys = model.journeys.map(({ routine }, index) => ({
-    routine,
-    journey: required(design.journeys.get(model.journeyIds[index] ?? ""), "journey"),
+    rate: sizingRateOf(design, required(design.journeys.get(model.journeyIds[index] ?? ""), "journey")),
+    nodeIds: visitedNodes(model, routine).map((node) => model.nodeIds[node] ?? ""),
   }));
-  for (const group of groupBy(journeys, ({ journey }) => `${journey.operation ?? "read"} ${journey.source}`).values()) {
-    const rate = sumBy(group, ({ journey }) => sizingRateOf(design, journey));
-    total += rate;
-    for (const node of new Set(group.flatMap(({ routine }) => visitedNodes(model, routine)))) {
-      const id = model.nodeIds[node] ?? "";
-      rates.set(id, (rates.get(id) ?? 0) + rate);
-    }
+  const total = sumBy(journeys, ({ rate }) => rate);
+  const rates = new Map<string, number>();
+  const unassigned = new Set(journeys);
+  for (const first of unassigned) {
+    const system = reachableFrom([first], ({ nodeIds }) => {
+      const linked = [...unassigned].filter((other) => other.nodeIds.some((id) => nodeIds.includes(id)));
+      for (const journey of linked) unassigned.delete(journey);
+      return linked;
+    });
+    const rate = sumBy([...system], (journey) => journey.rate);
+    for (const { nodeIds } of system) for (const id of nodeIds) rates.set(id, rate);
   }
   return (id) => {
     // A replica gets the machine of its primary, unless it has more traffic.

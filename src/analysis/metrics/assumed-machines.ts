@@ -5,7 +5,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 
 export const assumedMachineReason =
-  "Designs under 100 req/s get small machines. Data stores in containers are sized for their load. AI models get the cheapest GPUs that fit. Choose a machine to replace a guess.";
+  "Designs under 100 req/s get small machines, which grow with the load. Data stores in containers are sized for their load. AI models get the cheapest GPUs that fit. Choose a machine to replace a guess.";
 
 export type AssumedMachine = Readonly<Record<"id" | "name" | "machine", string>>;
 

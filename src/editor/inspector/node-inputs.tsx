@@ -4,6 +4,7 @@ import { catalog } from "#library/catalog.ts";
 import { replicatedShards } from "#src/analysis/compile/resolve/replica-topology.ts";
 import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/analysis/metrics/diagrams/shard-diagram.ts";
+import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
@@ -51,6 +52,9 @@ export function ProductInputs({ node, kind, names }: Omit<NodeInputsProps, "desi
         <>
           <HostingField node={node} kind={kind} />
           <MachinePicker node={node} kind={kind} />
+          {assumedMachineOf(node) === null ? null : (
+            <p className={styles["remark"]}>This size follows the load until you choose a machine.</p>
+          )}
           <OverrideNotice node={node} kind={kind} />
         </>
       )}

@@ -3,6 +3,7 @@ import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { callRateOf, downstreamNodes, groupOf, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import { autoSizeRule } from "#src/core/design/guesses.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
@@ -70,7 +71,9 @@ function crashLossOf(node: NodeFacts, { requirements }: DesignFacts): Finding | 
   if (remedy === "restart") return lossMs === null ? null : unflushedLossOf(node, lossMs, meetsLoss === false);
   const standbys = Number(settings["standbys"]);
   const hasLocalReplica = asyncReplicasOf(node).some((call) => !crossesRegions(call));
-  const isShown = standbys > 0 ? node.isSet("replication") : hasLocalReplica;
+  // A guessed machine writes out the default mode, which says nothing about the standby.
+  const isModeSet = node.isSet("replication") && node.definition.guessed?.["replication"] !== autoSizeRule;
+  const isShown = standbys > 0 ? isModeSet : hasLocalReplica;
   if (!isShown && meetsLoss !== false) return null;
   const span = lossMs === null ? "all unreplicated writes" : `the last ${formatDurationMs(lossMs)} of writes`;
   const rpoMs = requirements.recoveryPointObjectiveMs ?? null;
