@@ -35,7 +35,7 @@ const settings = v.intersect([
       capacity: estimate("A provider's edge network has no limit besides its quota, unless you set a capacity."),
       latency: estimate("10 ms at the edge location. Set the client's network latency on the connection (networkMs)."),
       failure: published(
-        "Amazon CloudFront has a 99.9% SLA (2019 SLA list), modeled as a one-hour outage every 999 h.",
+        "Amazon CloudFront has a 99.9% SLA (2019 SLA list), which allows a one-hour outage every 999 h. Fewer are expected.",
         "vendor",
         "2019",
       ),

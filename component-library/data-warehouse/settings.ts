@@ -20,7 +20,7 @@ export const settings = v.intersect([
       ),
       latency: estimate("500 ms to plan a query and start it on the nodes, excluding the scan."),
       failure: estimate(
-        "The 99.9% SLA of a managed warehouse, modeled as a one-hour outage every 999 h. Check your provider's current terms.",
+        "The 99.9% SLA of a managed warehouse, which allows a one-hour outage every 999 h. Fewer are expected. Check your provider's current terms.",
       ),
     },
   }),

@@ -20,7 +20,7 @@ const settings = v.intersect([
       capacity: estimate("The capacity of a managed queue, far above the rate of failed messages."),
       latency: estimate("12.5 ms to acknowledge a message, the same as Amazon SQS."),
       failure: published(
-        "Amazon SQS has a 99.9% SLA (2019 SLA list), modeled as a one-hour outage every 999 h.",
+        "Amazon SQS has a 99.9% SLA (2019 SLA list), which allows a one-hour outage every 999 h. Fewer are expected.",
         "vendor",
         "2019",
       ),

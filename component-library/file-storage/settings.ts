@@ -25,7 +25,7 @@ export const settings = v.intersect([
       ),
       latency: published("An Amazon EFS read takes about 1 ms.", "vendor", "2026-11"),
       failure: published(
-        "Amazon EFS has a 99.9% SLA (2019 SLA list), modeled as a one-hour outage every 999 h.",
+        "Amazon EFS has a 99.9% SLA (2019 SLA list), which allows a one-hour outage every 999 h. Fewer are expected.",
         "vendor",
         "2019",
       ),

@@ -29,7 +29,7 @@ const settings = v.intersect([
       ),
       latency: estimate("About 1 ms for address translation in a managed gateway."),
       failure: published(
-        "AWS and Google Cloud SLAs are 99.9% (public SLA list), or a one-hour outage every 999 h.",
+        "AWS and Google Cloud SLAs are 99.9% (public SLA list), which allows a one-hour outage every 999 h. Fewer are expected.",
         "secondary",
         "2023-01",
       ),

@@ -42,7 +42,7 @@ const serving = servingSettings({
     latency: estimate("50 ms of processing time, excluding downstream calls."),
     holding: published("A function instance handles one request at a time, until it completes.", "vendor", "2026-12"),
     failure: published(
-      "The AWS Lambda SLA is 99.95% (2019 list), or a one-hour outage every 1,999 h.",
+      "The AWS Lambda SLA is 99.95% (2019 list), which allows a one-hour outage every 1,999 h. Fewer are expected.",
       "vendor",
       "2019",
     ),

@@ -68,8 +68,16 @@ export function formatFailureTitle(design: Journeys, name: string, outage: Outag
 function describeSla(node: NodeFacts): string {
   const { slaAvailability } = node.metrics;
   const sla = slaAvailability === undefined ? "no SLA" : `an SLA of ${formatAvailability(slaAvailability)}`;
-  if (node.role === "external" || node.isSet("promisedAvailability")) return `It has ${sla}, and no fallback.`;
-  return `It's assumed to be a managed service with ${sla}. If you host it yourself, set its MTBF and MTTR.`;
+  const gap = describeSlaGap(node.metrics);
+  if (node.role === "external" || node.isSet("promisedAvailability")) return `It has ${sla}, and no fallback.${gap}`;
+  return `It's assumed to be a managed service with ${sla}.${gap} If you host it yourself, set its MTBF and MTTR.`;
+}
+
+/** Explains an expected availability that's above the SLA. */
+function describeSlaGap({ availability, slaAvailability = availability }: NodeFacts["metrics"]): string {
+  const allowed = formatDowntime(downtimeMinutes(slaAvailability));
+  if (availability <= slaAvailability || allowed === formatDowntime(downtimeMinutes(availability))) return "";
+  return ` The SLA allows ${allowed} per year, but cloud services usually beat their SLAs.`;
 }
 
 /** Describes the outage of a component, zone, or region that journeys can't do without. */
