@@ -95,6 +95,8 @@ export interface ReadReport {
 export interface BacklogReport {
   readonly brokers: readonly string[];
   readonly growthPerSecond: number;
+  /** The rate that reaches the consumer. Set if it's below demand, because of an overload upstream. */
+  readonly receivedPerSecond?: number;
   /** The node whose spare capacity or rate limit sets the drain rate, unless the consumer's own servers do. */
   readonly limitedBy?: string;
   /** The backlog after a one-minute consumer outage, its drain time, and the longest wait. */

@@ -173,7 +173,8 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
     const subject = each === node ? "Its backlog" : `The backlog of ${nameOf(each.id)}`;
     // Requests also queue at other callers and as retries, so their rate here isn't demand minus capacity.
     const rate = hasMessages ? `by ${formatCount(Math.round(growth * 3600))} messages/hour` : "without bound";
-    return describePeakBacklog(each) ?? (growth > 1e-6 * each.demandPerSecond ? `${subject} grows ${rate}.` : []);
+    const sentence = `${subject} grows ${rate}${describeReceivedRate(each)}.`;
+    return describePeakBacklog(each) ?? (growth > 1e-6 * each.demandPerSecond ? sentence : []);
   });
   const losesAfterMs = node.peakBacklog === undefined ? (node.backlog?.losesAfterMs ?? null) : null;
   return [
@@ -184,6 +185,12 @@ function describeQueues(context: StructureContext, node: NodeReport): readonly s
       ? []
       : [`It exceeds the broker's retention or size limit in ${formatRoughDuration(losesAfterMs / 1000)}.`]),
   ];
+}
+
+/** A backlog is an outcome, so it grows by less than demand minus capacity if some of the demand never arrives. */
+function describeReceivedRate({ backlog }: NodeReport): string {
+  const received = backlog?.receivedPerSecond;
+  return received === undefined ? "" : `, because only ${formatRateOf(received)} get past an overload upstream`;
 }
 
 /** Ignores failures that the scenario injects, and those of a blocked node, whose cause has the risk. */

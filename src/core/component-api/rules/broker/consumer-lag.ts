@@ -24,7 +24,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
     return consumersOf(node).flatMap(({ to }): readonly Finding[] => {
       const { backlog, demandPerSecond, capacityPerSecond, instancesNeeded, waitsFor, blockedBy } = to.metrics;
       if (backlog === null || capacityPerSecond === null) return [];
-      const { growthPerSecond, outageMinute } = backlog;
+      const { growthPerSecond, outageMinute, receivedPerSecond = demandPerSecond } = backlog;
       const isBacklogGrowing = growthPerSecond > 1e-6 * demandPerSecond;
       if (!isBacklogGrowing && (outageMinute.drainMs === null || outageMinute.drainMs <= maxDrainMs)) return [];
       // More consumers wouldn't help, and a nearly saturated dependency has its own finding.
@@ -55,7 +55,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
             drainMs: outageMinute.drainMs,
           },
           impact: isBacklogGrowing
-            ? `The queue receives ${formatRateOf(demandPerSecond, "messages")}, but consumers handle ${formatRateOf(demandPerSecond - growthPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
+            ? `The queue receives ${formatRateOf(receivedPerSecond, "messages")}, but consumers handle ${formatRateOf(receivedPerSecond - growthPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
             : `A one-minute consumer outage leaves a backlog of ${formatCount(Math.round(outageMinute.backlog))} messages, which takes ${formatDurationMs(outageMinute.drainMs)} to drain.`,
           detection: `Oldest message age and queue depth in ${node.name} rising for five minutes.`,
           response:
