@@ -1,3 +1,4 @@
+import { downtimeCauses } from "#src/analysis/metrics/downtime-causes.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import {
   defaultAvailabilityTarget,
@@ -36,7 +37,7 @@ export const synchronousChain: StructuralRule = {
   harm: "hygiene",
   source:
     "Beyer et al. 2016, Site Reliability Engineering, ch. 3; Treynor et al. 2017, The Calculus of Service Availability (ACM Queue).",
-  check: ({ design }) =>
+  check: ({ design, nameOf }) =>
     design.journeys.flatMap((journey) => {
       const nodes = requiredNodes(design.nodes, journey);
       const ifIndependent = nodes.reduce((product, { metrics }) => product * metrics.availability, 1);
@@ -61,7 +62,7 @@ export const synchronousChain: StructuralRule = {
             availabilityTogether: combinedAvailability,
             availabilityOfWeakest: weakest.metrics.availability,
           },
-          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}. That's ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}. The least available is ${weakest.name} (${formatAvailability(weakest.metrics.availability)}).`,
+          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}. That's ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}.${describeLargestCause(journey, nameOf)}`,
           detection: `The ${journey.name} error rate exceeds that of any single component.`,
           response: "Skip nonessential calls and return a partial response.",
           prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",
@@ -69,6 +70,14 @@ export const synchronousChain: StructuralRule = {
       ];
     }),
 };
+
+/** A component's own availability would overstate its effect, because a shard's outage fails only some requests. */
+function describeLargestCause(journey: JourneyFacts, nameOf: (id: string) => string): string {
+  const [cause] = downtimeCauses(journey);
+  if (cause === undefined || cause.nodeIds.length === 0) return "";
+  const downtime = formatDurationMs(cause.minutesPerYear * 60_000, { digits: 2 });
+  return ` The largest cause is ${formatNameList(cause.nodeIds.map(nameOf))} (${downtime}/year).`;
+}
 
 /** Returns the components that every request of the journey waits for, including a broker that acknowledges it. */
 function requiredNodes(nodes: readonly NodeFacts[], { id, definition, operation }: JourneyFacts): readonly NodeFacts[] {

@@ -2,7 +2,7 @@ import { zoneFailures } from "#src/analysis/compile/results/availability/zone-fa
 import { describeLoadImpact, describeZoneLosses, isListedAsDown } from "#src/analysis/what-if/format-what-if.ts";
 import { listOutages } from "#src/analysis/what-if/outage.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
-import { addedHarmPerSecond } from "#src/analysis/what-if/outcome-change.ts";
+import { addedFailuresPerSecond, addedHarmPerSecond } from "#src/analysis/what-if/outcome-change.ts";
 import { soleFailureRates, withRankedLosses } from "#src/analysis/what-if/sole-failure-rates.ts";
 import { threeReplicasFix } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
@@ -11,8 +11,10 @@ import { isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { descending, hasKeys, unique } from "#src/core/util/collections.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { harmsRequests, outageImpact, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type {
@@ -75,7 +77,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
   const causes = unique([...stopped, ...overloaded])
     .flatMap((id) => itemById(design.nodes, id) ?? [])
     .filter(({ visits, role, id }) => visits.length > 0 && (role !== "replica" || overloaded.includes(id)))
-    .filter(({ role, id }) => role !== "cache" || !isFailing || harmOf(id) > 0)
+    .filter(({ role, id }) => role !== "cache" || harmOf(id) > 0 || !(isFailing || onRequestPath.has(id)))
     .sort(descending(({ id }) => harmOf(id)));
   const changes = causes
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)
@@ -101,6 +103,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     evidence: { failedPerSecond },
     impact: [
       `If ${nameOf(loss.target)} fails, ${isFailing ? text : delay}.`,
+      ...(isFailing ? [] : describeFailover(context, consequence)),
       ...describeZoneLosses(resolved.design, { loss: withRankedLosses(loss, percentOfFailures) }),
       ...describeLoadImpact(resolved.design, consequence).slice(0, Math.min(1, saturated.length)),
     ].join(" "),
@@ -117,6 +120,14 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
       },
     }),
   };
+}
+
+/** The outage table has the counts, which take a solve for each failover and health check time. */
+function describeFailover({ resolved }: StructureContext, { interruption }: Consequence): readonly string[] {
+  const failing = interruption?.journeys.filter((journey) => addedFailuresPerSecond(journey) > 0) ?? [];
+  if (interruption === null || failing.length === 0) return [];
+  const names = formatNameList(failing.map(({ id }) => journeyName(resolved.design, id)));
+  return [`During failover, requests fail for ${names} for up to ${formatDurationMs(interruption.lastsMs)}.`];
 }
 
 /** With two zones, one has the majority of a quorum, and each needs the capacity for all traffic. */
