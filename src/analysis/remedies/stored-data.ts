@@ -1,6 +1,7 @@
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import { instancesOf, type ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { billedStorage } from "#src/analysis/compile/results/cost/monthly-usage.ts";
+import { storedCopiesOf } from "#src/analysis/compile/results/data/data-store-reports.ts";
 import { growthReport, maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import type { Variant } from "#src/analysis/what-if/variant.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -11,14 +12,7 @@ import { formatBytes, formatDays } from "#src/core/util/format.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { roundUp } from "#src/core/util/precision.ts";
 import { canAddInstances } from "./add-instances.ts";
-import {
-  hasSinglePrimary,
-  hasTopology,
-  isDatabase,
-  isSelfManaged,
-  isSingleThreaded,
-  replicatesItself,
-} from "./data-access.ts";
+import { hasSinglePrimary, hasTopology, isDatabase, isSelfManaged, isSingleThreaded } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
 import { excessOf, type Need, type Remedy } from "./remedy.ts";
 import type { RemedyContext } from "./remedy-context.ts";
@@ -61,10 +55,8 @@ export const storedDataOf = memoize((variant: Variant): ReadonlyMap<string, Stor
   for (const store of growth.stores) {
     const node = compiled.resolved.nodeById.get(store.node);
     if (node === undefined || !isDatabase(node)) continue;
-    const reportedCopies = node.kind.data(node.rawSettings)?.replicas ?? 1;
-    const reported = sizeAt(store, reportedCopies, load, growth.horizonDays, hasDefaultRecordSize(node, store));
-    const copies = reportedCopies * shardCopiesOf(node);
-    const size = { ...reported, bytes: reported.bytes * shardCopiesOf(node) };
+    const copies = storedCopiesOf(compiled, node);
+    const size = sizeAt(store, copies, load, growth.horizonDays, hasDefaultRecordSize(node, store));
     const perServer = design.requirements.shardBytes ?? maxServerBytes(node);
     const maxBytes = Math.max(perServer * instancesOf(node), store.diskBytes ?? 0);
     const isSized = hasSizedDisks(node);
@@ -79,13 +71,6 @@ export const storedDataOf = memoize((variant: Variant): ReadonlyMap<string, Stor
   }
   return byNode;
 });
-
-/** A search cluster's failover assumes one replica of each shard, which the growth report doesn't count. */
-function shardCopiesOf(node: ResolvedNode): number {
-  const { replication, standbys } = node.settings;
-  const hasReplicaShards = replicatesItself(node) && replication === "synchronous-standby" && !standbys;
-  return hasReplicaShards ? Math.min(2, instancesOf(node)) : 1;
-}
 
 function hasDefaultRecordSize({ node, settings }: ResolvedNode, { entities }: StoreGrowthReport): boolean {
   return entities === undefined && Number(settings["recordBytes"]) > 0 && !("recordBytes" in userSettings(node));

@@ -155,7 +155,7 @@ export function billedStorage(
   if (data === null) return { storedBytes: null };
   if (data.diskBytes !== null) return { storedBytes: data.diskBytes * (serving?.instances ?? 1) };
   const store = growth.stores.find((each) => each.node === node.id);
-  const today = data.storedBytes === null ? store?.storedBytes || null : data.storedBytes * data.replicas;
+  const today = store?.storedBytes || data.storedBytes;
   const isProjected = !today || (planningYears ?? growthPerYear ?? recordsPerDay) !== undefined;
   const projected = isProjected ? (store?.bytesAtHorizon ?? null) : null;
   // Today's data is billed even if it expires before the horizon.

@@ -165,6 +165,17 @@ function replicationSetupOf({ resolved }: CompiledDesign, node: ResolvedNode): R
   return { behavior, followers, keepsServing: peers > 0, isWaitedFor };
 }
 
+/**
+ * Returns how many of a node's own instances store each record, which excludes standbys and read replicas. Its settings
+ * decide, or else its product, if that survives a failure by replicating among its instances.
+ */
+export function storedCopiesOf(compiled: CompiledDesign, node: ResolvedNode): number {
+  const replicas = node.kind.data(node.rawSettings)?.replicas ?? 1;
+  if (replicationFactsOf(node.settings)?.maxFailures === undefined) return replicas;
+  const { copies, partitionReason } = replicationSetupOf(compiled, node).behavior;
+  return partitionReason === "peers" ? Math.max(replicas, copies) : replicas;
+}
+
 /** Instances that each store different keys share their standbys. */
 function standbysPerRecord({ kind, rawSettings, settings }: ResolvedNode): number {
   const partitioning = kind.partitioning(rawSettings);

@@ -26,6 +26,7 @@ import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { finiteOrNull, ratioOrZero } from "#src/core/util/numbers.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { type OperationRates, operationRates } from "../operation-rates.ts";
+import { storedCopiesOf } from "./data-store-reports.ts";
 
 const daysPerYear = 365;
 /** Estimated size of a record, if neither its entity nor its store has one. */
@@ -116,8 +117,9 @@ function storedDataOf(
     recordBytesOf(node.node, ownData, batchedAt(node), payloadBytes) ??
     recordBytesOf(primary.node, data, batchedAt(primary), payloadBytes) ??
     payloadBytes;
-  const recordsPerDay = ownData.replicas * newRecordsPerDay(resolved, rates, demand.load, primary, data.newRecordRatio);
-  const storedBytes = ownData.replicas * (ownData.storedBytes ?? data.storedBytes ?? 0);
+  const copies = storedCopiesOf(compiled, node);
+  const recordsPerDay = copies * newRecordsPerDay(resolved, rates, demand.load, primary, data.newRecordRatio);
+  const storedBytes = copies * (ownData.storedBytes ?? data.storedBytes ?? 0);
   const retentionDays = (ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays) || null;
   const instances = instancesOf(node);
   const growthPerYear = requirements.growthPerYear ?? 0;
