@@ -28,7 +28,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     bottleneckRows(design, report, maxCandidates).map((row) => {
       const [record, node] = [design.nodes.get(ownerId(row.id)), metrics.get(row.id)];
       const kind = catalog.get(record?.kind ?? "");
-      const { instances = null, instancesNeeded = null, residenceMs } = node ?? {};
+      const { instances = null, instancesNeeded = null, instancesRecommended, residenceMs } = node ?? {};
       return {
         ...row,
         resource: saturatingResource(report, row.id),
@@ -38,7 +38,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
             : nodeCaption(withoutReplacedStandbys(record, drawnReaders(design, catalog, record.id)), kind, instances),
         needed:
           !isVendorScaled(record) && (instancesNeeded ?? 0) > (instances ?? Number.POSITIVE_INFINITY)
-            ? formatCount(instancesNeeded)
+            ? formatCount(instancesRecommended ?? instancesNeeded)
             : "",
         p99Ms: residenceMs?.p99 ?? null,
       };
@@ -59,7 +59,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
         ["Utilization", 98, "number"],
         ["p99 latency", 62, "number"],
         ["Total traffic at saturation", 78, "number"],
-        [`Instances for ${formatUtilization(utilizationTarget)} utilization`, 72, "number"],
+        ["Instances needed", 72, "number"],
       ],
       shown.map(({ name, row }) => [
         row.resource === null ? name : `${name}: ${row.resource}`,
@@ -73,6 +73,9 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     ...caption(
       // The verdict already names the load limit.
       ...describeBottlenecks(design, report, shown.length, false),
+      shown.some(({ row }) => row.needed !== "")
+        ? `The needed instances keep utilization within ${formatUtilization(utilizationTarget)}, and include any spares for a failure.`
+        : "",
       next?.saturatesAtPerSecond == null
         ? ""
         : `Other components ${scaling}saturate at ${formatThroughput(report, next.saturatesAtPerSecond)} or more.`,
