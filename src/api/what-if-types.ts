@@ -29,7 +29,7 @@ export interface Consequences {
     };
     /** `lost`: nearly all of a journey's requests fail or are slow, or the design doesn't recover. */
     readonly verdict: "lost" | "degraded" | "fine";
-    /** Set if rows of the journey table are down although their journeys aren't. One service's rows share an entry. */
+    /** The journey table's rows that are down, if a journey is only partly down. One service's rows share an entry. */
     readonly downRows?: readonly { readonly name: string; readonly ids: readonly string[] }[];
     /** All requests, without the outage and from any failover until the repair. */
     readonly before: Analysis["journeys"][number]["outcome"];
