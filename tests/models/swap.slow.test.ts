@@ -177,6 +177,13 @@ test("a work queue doesn't replace a stream that two consumers read", () => {
   expect([outcome, result]).toEqual(["bad", "RabbitMQ isn't a direct replacement"]);
 });
 
+test("blames a swap for the SLO that it breaks, and not for one that was already missed", () => {
+  const design = sketchFrom("users reads 900/s p99 < 41ms 99.9999% availability -> api -> orders rds");
+  const { result, reason } = answer(design, "DynamoDB");
+  expect(result).toBe("The design fails with DynamoDB");
+  expect(reason).toMatch(/^because p99 latency/);
+});
+
 test("leads with the split messages and claims no gain if the swap also misses an SLO", () => {
   const sketch = shop("orders kafka -> billing worker, email worker");
   const design = { ...sketch, requirements: { ...sketch.requirements, availabilityTarget: 0.99995 } };

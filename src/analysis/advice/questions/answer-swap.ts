@@ -7,7 +7,7 @@ import type { ComparedAnswer, RiskSummary } from "#src/analysis/comparison/optio
 import { findSplitConsumers } from "#src/analysis/comparison/split-consumers.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { costsByElement } from "#src/analysis/metrics/cost-text.ts";
-import { formatFailure, missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatFailure, missedSlos, sloMetric } from "#src/analysis/metrics/text/format-verdict.ts";
 import { resolveSwap } from "#src/analysis/planning/swap/swap-choices.ts";
 import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
@@ -20,7 +20,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
-import { passesAsRead } from "#src/core/results/verdict-report.ts";
+import { passesAsRead, type SloResult } from "#src/core/results/verdict-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { formatBytes, inSentence } from "#src/core/util/format.ts";
@@ -147,6 +147,14 @@ function storedData({ target, before, after }: SolvedSwap): readonly (StoreGrowt
   return [before, after].map(({ report }) => report.data.growth.stores.find(({ node }) => node === target));
 }
 
+/** Describes the failure without the SLOs that were already missed, so that the swap isn't blamed for them. */
+function formatNewFailure({ before, after: { design, report } }: SolvedSwap): string | null {
+  const keyOf = (slo: SloResult): string => (slo.type === "budget" ? slo.type : `${slo.journey} ${sloMetric(slo)}`);
+  const alreadyMissed = missedSlos(before.report.verdict).map(keyOf);
+  const slos = report.verdict.slos.filter((slo) => !alreadyMissed.includes(keyOf(slo)));
+  return formatFailure(design, { ...report, verdict: { ...report.verdict, slos } });
+}
+
 function describeSwap(
   swap: SolvedSwap,
   to: string,
@@ -160,17 +168,18 @@ function describeSwap(
     passesAsRead(before.verdict) ||
     (!before.verdict.overloaded &&
       (after.verdict.overloaded || missedSlos(after.verdict).length > missedSlos(before.verdict).length));
+  const newFailure = breaks ? formatNewFailure(swap) : null;
   if (swap.splitConsumers.length > 0) {
     const names = joinWithAnd(nodeNames(swap.before.design, swap.splitConsumers));
-    const also = failure !== null && breaks ? ` The design also fails because ${failure}.` : "";
+    const also = newFailure === null ? "" : ` The design also fails because ${newFailure}.`;
     return {
       outcome: "bad",
       result: `${to} isn't a direct replacement`,
       reason: `because ${names} would each get only some of the messages. Give each its own queue, and compare again.${also}`,
     };
   }
-  if (failure !== null && breaks)
-    return { outcome: "bad", result: `The design fails with ${to}`, reason: `because ${failure}.` };
+  if (newFailure !== null)
+    return { outcome: "bad", result: `The design fails with ${to}`, reason: `because ${newFailure}.` };
   const [oldData, newData] = storedData(swap);
   const [oldVendors, newVendors] = [before, after].map(({ cost }) => cost.substitutes?.map(({ vendor }) => vendor));
   const gap =
