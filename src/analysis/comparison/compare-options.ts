@@ -83,8 +83,12 @@ function pairCostDigits({ cost: before }: AnalysisReport, { cost: after }: Analy
   const from = before.monthlyTotal ?? 0;
   const to = after.monthlyTotal ?? 0;
   const maxDigits = maxCostDigits(Math.max(from, to));
-  const errorAt = (digits: number): number => roundToDigits(to, digits) - roundToDigits(from, digits) - (to - from);
-  const isEnough = (digits: number): boolean => Math.abs(errorAt(digits)) <= maxCostError * Math.abs(to - from);
+  const exact = to - from;
+  function isEnough(digits: number): boolean {
+    const shown = roundToDigits(to, digits) - roundToDigits(from, digits);
+    const matchesChanges = roundToDigits(shown, estimateDigits) === roundToDigits(exact, estimateDigits);
+    return matchesChanges && Math.abs(shown - exact) <= maxCostError * Math.abs(exact);
+  }
   // Another option can add digits, so the difference must stay close at all of them.
   let digits = maxDigits;
   while (digits > estimateDigits && isEnough(digits - 1)) digits--;

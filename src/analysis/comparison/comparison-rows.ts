@@ -198,8 +198,13 @@ function journeyRows(columns: Columns, metric: JourneyMetric): readonly Comparis
     const row = journeyRow(columns, id, metric);
     const readings = unique(row.cells.map(({ text, note }) => `${text} ${note}`));
     if (readings.length === 1 && !worst.includes(id)) return [];
-    return { ...row, isSecondary: !primary.includes(id) };
+    return { ...row, isSecondary: !primary.includes(id) && !hasRegression(row) };
   });
+}
+
+/** Under other traffic no cell is marked as worse, but one can still start to fail. */
+function hasRegression({ cells: [base, ...options] }: ComparisonRow): boolean {
+  return options.some(({ change, status }) => change === "worse" || (status === "bad" && base?.status !== "bad"));
 }
 
 function questionRows(columns: Columns): readonly ComparisonRow[] {

@@ -34,7 +34,7 @@ export interface ComparedOption {
   readonly name: string;
   readonly headline: ComparisonHeadline;
   readonly loads: ComparedLoads;
-  /** Their costs add up to the difference between the monthly costs. */
+  /** Their costs add up to the difference between the monthly costs, apart from rounding. */
   readonly changes: readonly PricedChange[];
   readonly lostGuarantees: readonly LostGuarantee[];
   /** Null if either design has no results. */
@@ -74,7 +74,7 @@ export interface ComparisonRow {
   readonly subject?: string | undefined;
   /** The baseline's cell, and then one per option. */
   readonly cells: readonly ComparisonCell[];
-  /** Set for further journeys that differ, which a short table leaves out. */
+  /** Set for further journeys that differ, which a short table leaves out. Never set for a regression. */
   readonly isSecondary?: boolean;
 }
 

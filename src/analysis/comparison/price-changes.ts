@@ -2,11 +2,10 @@ import { costsByElement } from "#src/analysis/metrics/cost-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending, getOrCreate, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
-import { estimateDigits } from "#src/core/util/precision.ts";
+import { costRowRounding, estimateDigits } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ComparedVersion } from "./compared-version.ts";
 import type { ChangeLine } from "./design-change.ts";
@@ -30,7 +29,7 @@ const toCents = (dollars: number): number => Math.round(100 * dollars) / 100;
 
 /**
  * Gives each change the cost of the components and connections that it edits, and adds lines for the others whose cost
- * follows. The lines add up to the difference between the totals as displayed.
+ * follows. Each line is rounded like a row of the Cost tab.
  */
 export function priceChanges(
   lines: readonly ChangeLine[],
@@ -47,14 +46,11 @@ export function priceChanges(
     return { ...line, monthlyCost: own === undefined ? null : totalOf(own) };
   });
   const indirect = describeIndirectCosts(byLine.get(undefined) ?? [], before, after);
-  return roundToTotal([...direct, ...indirect], toCents(displayedTotal(after) - displayedTotal(before)));
+  return roundCosts([...direct, ...indirect]);
 }
 
 const totalOf = (items: readonly Pick<PricedChange, "monthlyCost">[]): number =>
   sumBy(items, ({ monthlyCost }) => monthlyCost ?? 0);
-
-const displayedTotal = ({ report: { cost } }: PricedVersion): number =>
-  roundToDigits(cost.monthlyTotal ?? 0, cost.digits);
 
 /** Returns the components and connections whose cost differs, largest difference first. */
 function findCostChanges(before: PricedVersion, after: PricedVersion): readonly CostChange[] {
@@ -108,18 +104,8 @@ function describeIndirectCosts(
   return [...named, { changeType: "changed", text, elementIds: [], monthlyCost: totalOf(others) }];
 }
 
-/** The largest line absorbs the rounding of the others and of the totals. */
-function roundToTotal(changes: readonly PricedChange[], total: number): readonly PricedChange[] {
-  const round = (cost: number): number =>
-    Math.abs(cost) < 100 && Number.isInteger(total) ? Math.round(cost) : toCents(roundToDigits(cost, estimateDigits));
-  const rounded = changes.map((change) =>
-    change.monthlyCost === null ? change : { ...change, monthlyCost: round(change.monthlyCost) },
-  );
-  const largest = maxBy(rounded, ({ monthlyCost }) => (monthlyCost === null ? -1 : Math.abs(monthlyCost)));
-  const remainder = total - totalOf(rounded);
-  return rounded.map((change) =>
-    change === largest && change.monthlyCost !== null
-      ? { ...change, monthlyCost: toCents(change.monthlyCost + remainder) }
-      : change,
-  );
+function roundCosts(changes: readonly PricedChange[]): readonly PricedChange[] {
+  const costs = changes.flatMap(({ monthlyCost }) => monthlyCost ?? []);
+  const round = costRowRounding(costs, estimateDigits);
+  return changes.map((change) => ({ ...change, monthlyCost: change.monthlyCost && round(change.monthlyCost) }));
 }

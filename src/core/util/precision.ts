@@ -93,6 +93,7 @@ export function excessDigits(value: number, target: number, minDigits = estimate
 /** Returns a function that rounds each of the costs, so that they add up to their total as far as its digits go. */
 export function costRowRounding(costs: readonly number[], totalDigits: number): (cost: number) => number {
   function round(cost: number, digits: number): number {
+    if (cost < 0) return -round(-cost, digits);
     if (cost < 1) return roundToDigits(cost, 3);
     // Whole dollars keep a column aligned, so cents come last.
     const decimals = digits < 6 ? 0 : 2;

@@ -14,6 +14,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { indexById, runToEnd, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Result, valueOrNull } from "#src/core/util/result.ts";
 import { reviewedDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -73,7 +74,8 @@ test.each([
     return cost;
   });
   const { changes, risks } = required(comparison.options[0], "option");
-  expect(sumBy(changes, ({ monthlyCost }) => monthlyCost ?? 0)).toBeCloseTo(Number(after) - Number(before), 2);
+  const changeCost = sumBy(changes, ({ monthlyCost }) => monthlyCost ?? 0);
+  expect(roundToDigits(changeCost, 2)).toBe(roundToDigits(Number(after) - Number(before), 2));
   // Parcels DB shares no journey with the search index, and doesn't decide the keys of the stream.
   expect(JSON.stringify(risks)).not.toMatch(/Address index|hot key/i);
 });
@@ -97,6 +99,28 @@ test("prices the instances that a change saves elsewhere on a line of their own"
   expect(own?.text).toMatch(/^Edge CDN: /);
   expect(indirect?.text).toMatch(/^As a result, API: \d+ → \d+ instances$/);
   expect(indirect?.monthlyCost).toBeLessThan(0);
+});
+
+test("prices each change by itself, however the totals round", () => {
+  const sketch = `users 9/s -> api x900 on m7g.4xlarge, mailer x4 on m7g.xlarge, admin app x5 on m7g.large
+proposal "Resize" { mailer x21\nadmin app x2 }`;
+  // An m7g.large costs $0.0816 an hour, or $59.57 a month, and an m7g.xlarge twice that.
+  const changes = compare(sketchFrom(sketch)).options[0]?.changes ?? [];
+  expect(changes.map(({ monthlyCost }) => monthlyCost)).toEqual([2025, -179]);
+});
+
+test("never hides a row that got worse", () => {
+  const names = ["a", "b", "c", "d"];
+  const chains = names.map((name) => `${name} users 9/s -> ${name} api x2 (service, 10ms latency)`);
+  const edits = [500, 100, 20, 5].map((ms, index) => `${names[index]} api (${ms}ms latency)`);
+  const { rows } = compare(sketchFrom(`${chains.join("\n")}\nproposal "Mixed" {\n${edits.join("\n")}\n}`));
+  const latencies = rows.filter(({ label }) => label === "p99 latency");
+  expect(latencies.map(({ cells, isSecondary }) => [cells[1]?.change, isSecondary])).toEqual([
+    ["worse", false],
+    ["worse", false],
+    ["worse", false],
+    ["better", true],
+  ]);
 });
 
 test("gives no credit to a proposal that only lowers the traffic", () => {

@@ -68,7 +68,7 @@ export function comparisonTable(
 
 export function describeOmittedRows({ rows }: OptionComparison): string {
   const count = rows.filter(({ isSecondary }) => isSecondary).length;
-  return count === 0 ? "" : `The table omits ${formatQuantity(count, "row")} for other journeys that differ.`;
+  return count === 0 ? "" : `The table omits ${formatQuantity(count, "more row")} of latency or availability.`;
 }
 
 const withNote = (cell: RichCell, note: string | undefined): RichCell =>
