@@ -65,14 +65,14 @@ describe("describeChanges", () => {
     ]);
   });
 
-  test("gives the capacity that the vCPUs allow if the workers could serve more", () => {
+  test("gives a capacity only if the edit sets it", () => {
     const withWorker = (settings: object) =>
       withNodes(sketchFrom("users 10/s -> sqs -> worker x2"), (node) =>
         node.kind === "worker" ? { ...node, settings: { ...node.settings, machine: "c7g.large", ...settings } } : node,
       );
-    // An event takes 1 ms of CPU time, and the machine has 2 vCPUs.
-    expect(changeLines(withWorker({}), withWorker({ productId: "event-consumer" })).join()).toContain(
-      "capacity per instance 50/s → 2,000/s",
+    expect(changeLines(withWorker({}), withWorker({ concurrency: 32 })).join()).toMatch(/: concurrency \d+ → 32$/);
+    expect(changeLines(withWorker({}), withWorker({ capacityPerSecond: 20 })).join()).toContain(
+      "capacity per instance 50/s → 20/s",
     );
   });
 
@@ -237,6 +237,14 @@ test("gives the price of a change that rounding hides in a large bill", () => {
     sketchFrom(`users 9/s -> api x900 on m7g.4xlarge; staff 9/s -> admin app x${count} on m7g.large`);
   // An m7g.large costs $0.0816 an hour, or $60 a month.
   expect(compare(withAdmins(1), withAdmins(2)).headline.summary).toContain("$60 more a month");
+});
+
+test("the headline's cost names each changed component that has no price", () => {
+  const paying = (vendors: string) => sketchFrom(`users 9/s -> api x2 -> ${vendors}`);
+  const [one, two] = [paying("stripe"), paying("stripe, adyen")];
+  expect(compare(one, two).headline.summary).toMatch(/ \(Adyen not priced\)$/);
+  expect(compare(two, one).headline.summary).toMatch(/ \(Adyen not priced\)$/);
+  expect(compare(one, paying("stripe, postgres")).headline.summary).toMatch(/more a month$/);
 });
 
 test("a machine swap names the machine before the settings that follow from it", () => {

@@ -1,3 +1,4 @@
+import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
 import {
   failsBelowLimit,
   formatMaxThroughput,
@@ -19,13 +20,14 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
-import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { changesTraffic, failsAtLoad, formatOfferedRate, loadVerdict } from "./compared-load.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ChangeLine, ChangeType } from "./design-change.ts";
@@ -125,7 +127,7 @@ function describeResults(
     const sentences = [describeLimit("It", report), describeCause(design, report), earlierLimit];
     return { summary: `${subject} ${still}${problem} ${rate}`, detail: joinNonEmpty(sentences, " ") };
   }
-  const cost = formatCostSuffix(findById(metrics, "cost"));
+  const cost = formatCostSuffix(findById(metrics, "cost"), findUnpricedChanges(before, after));
   if (failsAtLoad(before.report) || changesTraffic(before.design, design))
     return { summary: `${subject} handles ${rate}${cost}`, detail: earlierLimit };
   const throughput = findById(metrics, "carries");
@@ -174,9 +176,23 @@ const formatComponentCount = (count: number): string => formatQuantity(count, "c
 const isChanged = (metric: MetricComparison | undefined): metric is MetricComparison =>
   metric?.verdict === "better" || metric?.verdict === "worse";
 
-function formatCostSuffix(cost: MetricComparison | undefined): string {
+function formatCostSuffix(cost: MetricComparison | undefined, unpriced: readonly string[]): string {
   if (cost === undefined || cost.verdict === "unknown") return "";
-  return cost.verdict === "same" ? ", at the same cost" : `, for ${cost.difference} a month`;
+  const exclusion = unpriced.length === 0 ? "" : ` (${formatNameList(unpriced, 2)} not priced)`;
+  return cost.verdict === "same" ? `, at the same cost${exclusion}` : `, for ${cost.difference} a month${exclusion}`;
+}
+
+/** Names the added, removed, and reconfigured components that have no price, so the difference in cost omits them. */
+function findUnpricedChanges(before: SolvedVersion, after: SolvedVersion): readonly string[] {
+  function configurationOf({ design }: SolvedVersion, id: string): unknown {
+    const node = design.nodes.get(id);
+    return node === undefined ? null : [node.kind, node.settings ?? {}];
+  }
+  const isEdited = (id: string): boolean => !sameJson(configurationOf(before, id), configurationOf(after, id));
+  const names = [after, before].flatMap(({ design, report }) =>
+    nodeNames(design, excludedComponents(report.cost).unpriced.filter(isEdited)),
+  );
+  return unique(names);
 }
 
 /** Describes the largest change in latency, or else in availability, as the table shows it. */

@@ -83,10 +83,12 @@ function describeNodeChanges(
     ...(kind && displayedSettings(kind, node.settings)),
     ...(kind && isAutoSized(node, kind) && { instances: "auto" }),
   });
-  // List the edited settings before those that follow from them.
-  const form = (kind?.form ?? []).toSorted(
-    ascending(({ name }) => (sameJson(previous.settings?.[name], current.settings?.[name]) ? 1 : 0)),
-  );
+  const isEdited = (name: string): boolean => !sameJson(previous.settings?.[name], current.settings?.[name]);
+  const form = (kind?.form ?? [])
+    // A capacity that follows from other settings is a result, which also depends on the component's calls.
+    .filter(({ name }) => name !== "capacityPerSecond" || isEdited(name))
+    // List the edited settings before those that follow from them.
+    .toSorted(ascending(({ name }) => (isEdited(name) ? 0 : 1)));
   const settings =
     previous.kind !== current.kind
       ? [
