@@ -76,17 +76,21 @@ export function PrintPage({ document: { title, blocks }, isLoading, rebuild }: P
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== pageSheet);
     };
   }, [title, pageRules]);
+  const [drawnBlocks, setDrawnBlocks] = useState<Blocks | null>(null);
   useEffect(() => {
-    if (paper === null || isLoading || !shouldOpenDialog.current) return;
+    if (paper === null || isLoading) return;
     const timer = setInterval(() => {
       if (![...paper.querySelectorAll("img")].every(({ src, complete }) => src !== "" && complete)) return;
       clearInterval(timer);
+      setDrawnBlocks(blocks);
+      if (!shouldOpenDialog.current) return;
       // After the user changes an option, they choose when to print.
       shouldOpenDialog.current = false;
       window.print();
     }, 200);
     return () => clearInterval(timer);
-  }, [paper, isLoading]);
+  }, [paper, isLoading, blocks]);
+  const drawingStatus = drawnBlocks === blocks ? "" : "Preparing the pages…";
   return createPortal(
     <dialog
       ref={dialog}
@@ -99,7 +103,7 @@ export function PrintPage({ document: { title, blocks }, isLoading, rebuild }: P
         <Button variant="quiet" icon={<ArrowLeft />} onClick={closePrintPage}>
           Back
         </Button>
-        <p role="status">{isLoading ? "Some metrics are still being computed" : ""}</p>
+        <p role="status">{isLoading ? "Some metrics are still being computed" : drawingStatus}</p>
         <ReportOptions hasFullReport={rebuild !== undefined} onFullChange={rebuild} />
         <Button variant="primary" icon={<Printer />} onClick={() => window.print()}>
           Print or save as PDF

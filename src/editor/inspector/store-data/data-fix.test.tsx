@@ -17,6 +17,8 @@ journey Find order: reads Order by email 400/s { app -> api }`),
   const keys = () => [...session.getDesign().entities.values()].map(({ shardKeys }) => shardKeys?.["orders-db"]?.field);
   select("Orders DB");
   const risk = await find("article", "Find order asks every shard");
+  // The fix is never a disabled button without a reason.
+  expect(risk.querySelector("button:disabled")).toBeNull();
   await click("button", "Shard Order by email", risk);
   expect(keys()).toEqual(["email"]);
   await waitFor(() => expect(risk).not.toBeInTheDocument());

@@ -78,7 +78,13 @@ export function RiskFix({ risk, fix, onApplied, isCompact = false, children }: R
       {isCompact ? isolateRtl(fix.title) : "Apply fix"}
     </Button>
   );
-  if (isCompact) return applyButton;
+  if (isCompact && (isCurrent || isReadOnly)) return applyButton;
+  if (isCompact)
+    return (
+      <p className={styles["note"]} aria-busy>
+        Checking fixes…
+      </p>
+    );
   return (
     <>
       <p className={styles["fixTitle"]}>
