@@ -34,7 +34,7 @@ const circuitBreaker = v.pipe(
 
 const modes = [
   { value: "synchronous", title: "Synchronous: the caller blocks" },
-  { value: "asynchronous", title: "Asynchronous: fire and forget" },
+  { value: "asynchronous", title: "Asynchronous: waits only for a broker's ack" },
   { value: "replication", title: "Replication: the target applies each write" },
 ] as const;
 

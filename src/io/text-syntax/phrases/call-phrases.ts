@@ -45,7 +45,12 @@ export const callPhrases: readonly CallPhrase[] = [
     suffixes: [suffix(String.raw`target\sgroup\s([^\s,;:]+)`, ([targetGroup = ""]) => ({ targetGroup }))],
   },
   fixedPhrase("always", "condition", "always", "For every request"),
-  fixedPhrase("async", "mode", "asynchronous", "Doesn't block the caller"),
+  fixedPhrase(
+    "async",
+    "mode",
+    "asynchronous",
+    "The caller waits only if the target is a queue or stream, for its acknowledgment",
+  ),
   fixedPhrase("synchronous", "mode", "synchronous", "Blocks the caller"),
   { text: "timeout #", sample: "2s", key: "timeoutMs", meaning: "Time limit per attempt", suffixes: timeoutSuffixes },
   {
