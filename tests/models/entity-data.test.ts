@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { headlineInSteps, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { assessEffects } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
@@ -233,6 +234,17 @@ describe("problems", () => {
     const { entity, data } = analyze(...wrongStore, "postgres holds Order", "mongodb holds Order");
     expect(entity().problems).toEqual([{ type: "never-filled", node: "mongodb" }]);
     expect(data.journeys).toMatchObject([{ offered: "eventual", staleness: { cause: "never-filled" } }]);
+  });
+
+  it("names the unused entity of a connected store that gets no requests", () => {
+    const { analysis } = analyze(
+      "api -> orders db, kafka; kafka -> loyalty worker -> loyalty db",
+      "orders db holds Order",
+      "loyalty db holds Member",
+      "journey Buy: writes Order 10/s { app -> api }",
+    );
+    const unused = fullReportAt(analysis, catalog, 1).risks.filter(({ rule }) => rule === "structure.unneeded-part");
+    expect(unused).toMatchObject([{ prevention: expect.stringMatching(/writes Member\..* reaches Loyalty worker/) }]);
   });
 
   it("reports nothing if no journey writes the entity", () => {

@@ -1,7 +1,12 @@
-import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
+import type { CompiledDesign } from "#src/analysis/compile/compiled-design.ts";
+import { usersOf } from "#src/analysis/compile/entities/write-paths.ts";
+import { entitiesAt } from "#src/analysis/compile/resolve/holder-nodes.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
-import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Entity } from "#src/core/design/entities/entity.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { entityName } from "#src/core/design/names.ts";
 import { optimalConcurrency, relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
@@ -70,16 +75,30 @@ export const unusedNode: StructuralRule = {
     return resolved.nodes
       .filter(({ index, kind }) => !(kind.isContainer || kind.role === "source" || visited.has(index)))
       .filter(({ node }) => !compiled.state.down.has(node.id))
-      .map(({ node }) => ({
-        nodes: [node],
-        title: `${nameOf(node.id)} receives no requests`,
+      .map((unused) => ({
+        nodes: [unused.node],
+        title: `${nameOf(unused.node.id)} receives no requests`,
         evidence: { arrivalsPerSecond: 0, journeys: model.journeys.length },
         impact: "Removing it wouldn't change how the design performs or fails.",
         detection: "Its request rate is zero.",
-        prevention: "Connect it, add a journey that uses it, or remove it.",
+        prevention: adviseOnUnused(compiled, unused, nameOf),
       }));
   },
 };
+
+/** Names what's missing: a connection, a journey that uses the component's data, or one that makes the call. */
+function adviseOnUnused(compiled: CompiledDesign, node: ResolvedNode, nameOf: (id: string) => string): string {
+  const [incoming] = compiled.resolved.incoming[node.index] ?? [];
+  if (incoming === undefined) return "Connect it, add a journey that uses it, or remove it.";
+  const caller = nameOf(incoming.source.node.id);
+  const entities = entitiesAt(compiled.resolved, node);
+  const isUsed = (entity: Entity): boolean =>
+    usersOf(compiled, entity, "read").length + usersOf(compiled, entity, "write").length > 0;
+  if (entities.length === 0 || entities.some(isUsed))
+    return `No journey uses its connection from ${caller}. Add that call to a journey, or remove the component.`;
+  const names = formatNameList(entities.map(entityName));
+  return `No journey reads or writes ${names}. Add that data to a journey that reaches ${caller}, or remove the component.`;
+}
 
 /**
  * Whether a connection without traffic is expected. Replication always is. On a connection with inferred settings, so
