@@ -50,11 +50,24 @@ const readsDatabase: EdgeText = ["api", "db", onRead];
 const fallsBack: readonly EdgeText[] = [readsDatabase, ["api", "docs", { condition: "fallback" }]];
 const streamedCopy = { copies: ["docs"], edges: [readsDocs, ...changeStream] };
 
+/** Orders are also canceled at 5 req/s. `calls` says which journeys publish to the stream that fills the copy. */
+function withCancellations(calls: Readonly<Record<string, number>>): DesignText {
+  const published: EdgeText = ["api", "log", { calls }];
+  const design = shop({ copies: ["docs"], edges: [readsDocs, published, ["log", "copier"], ["copier", "docs"]] });
+  const cancel = { id: "cancel", source: "client", operation: "write", ratePerSecond: 5, uses: [{ entity: "order" }] };
+  return { ...design, journeys: [...(design.journeys ?? []), cancel] };
+}
+
 export const entityRuleCases: Readonly<Record<string, RuleCase>> = {
   "structure.never-filled": {
     fires: shop({ copies: ["docs"], edges: [readsDocs] }),
     evidence: { entity: "order", readsPerSecond: 40 },
     silent: shop(streamedCopy),
+  },
+  "structure.missed-writes": {
+    fires: withCancellations({ buy: 1 }),
+    evidence: { entity: "order", writesPerSecond: 5 },
+    silent: withCancellations({ buy: 1, cancel: 1 }),
   },
   "structure.no-holder": {
     fires: shop({ edges: [readsDocs] }),

@@ -11,7 +11,7 @@ import { allRequestsOf, formatNameList, listNames } from "#src/core/component-ap
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { entityName } from "#src/core/design/names.ts";
-import type { EntityProblem, EntityReport } from "#src/core/results/entity-report.ts";
+import type { EntityAccess, EntityProblem, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
 import { groupBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -86,6 +86,53 @@ export const neverFilled: StructuralRule = {
       };
     }),
 };
+
+/** Journeys read a copy of an entity that only some of its writers reach. */
+export const missedWrites: StructuralRule = {
+  id: "structure.missed-writes",
+  category: "consistency",
+  harm: "degradation",
+  source,
+  check: (context) =>
+    (context.report.data.entities ?? []).flatMap((data) =>
+      data.holders.flatMap((holder) => describeMissedWrites(context, data, holder) ?? []),
+    ),
+};
+
+function describeMissedWrites(
+  context: StructureContext,
+  { id, holders, accesses }: EntityReport,
+  { node, role, staleness, inheritedFrom }: HolderReport,
+): StructuralFinding | null {
+  const isPartial = staleness.type === "not-checked" && staleness.cause === "some-writers";
+  // A cache or a replica only repeats the problem of the store behind it.
+  const isDerived = inheritedFrom !== undefined || itemById(context.design.nodes, node)?.role === "cache";
+  if (!isPartial || isDerived || role === "source") return null;
+  const copies = holders.filter((each) => [each.node, each.inheritedFrom].includes(node));
+  const own = accesses.filter((each) => copies.some((copy) => copy.node === each.node));
+  function usersIn(all: readonly EntityAccess[], operation: EntityAccess["operation"]): readonly JourneyFacts[] {
+    const ids = all.flatMap((each) => (each.operation === operation ? each.journey : []));
+    return journeysOf(context, ids);
+  }
+  const readers = usersIn(own, "read");
+  const missed = usersIn(accesses, "write").filter((writer) => !usersIn(own, "write").includes(writer));
+  if (readers.length === 0 || missed.length === 0) return null;
+  const entity = required(context.resolved.design.entities.get(id), "entity");
+  const name = entityName(entity);
+  const store = context.nameOf(node);
+  const writesPerSecond = rateOf(missed);
+  return {
+    nodes: [node],
+    at: [node, entity],
+    budgetImpact: degrades(minutesPerAverageYear, allRequestsOf(readers)),
+    title: `${store} misses writes of ${name}`,
+    evidence: { entity: name, writesPerSecond },
+    impact: `The writes from ${listNames(missed)} (${formatRateOf(writesPerSecond, "writes")}) never reach it, so ${listNames(readers)} can return missing or outdated records.`,
+    detection: `Reconcile ${store} with the source of ${name}.`,
+    response: `Backfill ${store}.`,
+    prevention: `Copy each write to ${store}, such as through a change stream. Accept this risk if it doesn't need those changes.`,
+  };
+}
 
 /** A journey reads or writes an entity, but reaches no store that holds it. */
 export const noHolder: StructuralRule = {

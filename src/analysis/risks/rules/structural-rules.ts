@@ -18,7 +18,7 @@ import {
   poolSize,
   writeBehindLoss,
 } from "./efficiency-rules.ts";
-import { emptyFallback, neverFilled, noHolder } from "./entity-rules.ts";
+import { emptyFallback, missedWrites, neverFilled, noHolder } from "./entity-rules.ts";
 import { ephemeralDataRule } from "./ephemeral-data-rule.ts";
 import { batchOnPrimary, coldFallback, coldOrigin, keySkew, unknownQuota } from "./hidden-limit-rules.ts";
 import { highUtilization, nearRateLimit, rejects, saturated } from "./load-rules.ts";
@@ -91,6 +91,7 @@ export const structuralRules: readonly StructuralRule[] = [
   neverFilled,
   noHolder,
   emptyFallback,
+  missedWrites,
   synchronousChain,
   dependencyCycle,
   noCircuitBreaker,
