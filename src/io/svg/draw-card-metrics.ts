@@ -17,6 +17,12 @@ export function definePatterns({ over, canvas }: DiagramPalette): string {
   return `<pattern id="down" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="8" height="8" fill="${canvas}"/><rect width="2" height="8" fill="${over}" fill-opacity="0.11"/></pattern>`;
 }
 
+/** Extends a card's box over its numbers, which hang below the smallest cards. */
+export function withNumbers(card: Box, rows: readonly NumberRow[], level: NodeDetailLevel): Box {
+  const overhang = rows.length === 0 ? 0 : Math.max(0, -rowBottoms[level]);
+  return { ...card, height: card.height + overhang };
+}
+
 /** Draws rows above the bar. On a small card, they cover it with the card's `fill`. */
 export function drawNumbers(
   card: Box,

@@ -10,7 +10,7 @@ import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import { type DiagramPalette, palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
-import { changeMarks } from "#src/analysis/comparison/marks/change-marks.ts";
+import { changeMarks, tagsOfItems } from "#src/analysis/comparison/marks/change-marks.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { JourneyStep } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
@@ -40,7 +40,7 @@ import { columnLevelOf, columnZoomOf } from "./column-fit.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, drawEnlargedNote } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
-import { definePatterns } from "./draw-card-metrics.ts";
+import { definePatterns, withNumbers } from "./draw-card-metrics.ts";
 import { drawContainers } from "./draw-containers.ts";
 import { type DrawnEdges, drawEdges } from "./draw-edges.ts";
 import { defineLogos } from "./draw-tile.ts";
@@ -232,11 +232,13 @@ export function drawDiagram(
   const changeOptions = { isContainer, isExpanded: options.isExpanded === true, isSelection: !!options.selection };
   const changed = options.changes && layoutChanges(design, scene, options.changes, changeOptions);
   const ghostBoxes = changed?.removed.items.flatMap(({ isCard, box }) => (isCard ? box : [])) ?? [];
+  const changeTags = changed ? tagsOfItems({ ...changed, groups, decorationsOf, level }) : [];
   const obstacles = [
     ...ghostBoxes,
+    ...changeTags.map(({ box }) => box),
     ...shapeTexts,
     ...enlarged.values(),
-    ...cards.flatMap(({ node, box }) => (scene.backdrops.has(node.id) ? [] : box)),
+    ...cards.flatMap(({ node, box, rows }) => (scene.backdrops.has(node.id) ? [] : withNumbers(box, rows, level))),
     ...decorationBounds,
     ...containers.map(({ titleBounds }) => withBadge(titleBounds)),
     ...scene.annotations.flatMap(({ annotation, box }) =>

@@ -41,6 +41,8 @@ export interface MarkedScene {
   readonly level: NodeDetailLevel;
 }
 
+type ItemScene = Omit<MarkedScene, "routes" | "obstacles">;
+
 interface Tag {
   readonly changeType: ChangeType;
   readonly text: string;
@@ -72,8 +74,8 @@ interface ChangeMarks {
 export function changeMarks(scene: MarkedScene, palette: DiagramPalette): ChangeMarks {
   const { removed, level } = scene;
   const items = markedItems(scene);
-  const ghosts = removed.items.map(({ id, box }): MarkedItem => ({ id, box, changeType: "gone", text: "" }));
-  const itemTags = [...items, ...ghosts].map((item) => tagOfItem(item, scene));
+  const ghosts = removed.items;
+  const itemTags = tagsOfItems(scene);
   const taken = [...scene.obstacles, ...[...ghosts, ...itemTags].map(({ box }) => box)];
   const tags = [...itemTags, ...tagsOfConnections(scene, taken)];
   const removedLine = lineAppearance({ color: changeColors.gone }, "dashed", "normal");
@@ -91,8 +93,14 @@ export function changeMarks(scene: MarkedScene, palette: DiagramPalette): Change
   return { below, above, boxes: [...corners, ...[...ghosts, ...tags].map(({ box }) => box)] };
 }
 
+/** These tags have fixed positions, so an image places its labels around them. */
+export function tagsOfItems(scene: ItemScene): readonly Tag[] {
+  const ghosts = scene.removed.items.map(({ id, box }): MarkedItem => ({ id, box, changeType: "gone", text: "" }));
+  return [...markedItems(scene), ...ghosts].map((item) => tagOfItem(item, scene));
+}
+
 /** A collapsed group is marked for the changes that it hides. */
-function markedItems({ changes: { markers, earlier }, groups, boxes }: MarkedScene): readonly MarkedItem[] {
+function markedItems({ changes: { markers, earlier }, groups, boxes }: ItemScene): readonly MarkedItem[] {
   const earlierShownAs = collapsedViewOf(earlier).shownAs;
   const shown = new Map<string, ChangeMarker>();
   for (const id of markers.keys()) {
@@ -121,7 +129,7 @@ function fitTagText({ changeType, text }: ChangeMarker, fontSize: number, width:
   return candidates.find((candidate) => tagSize(candidate, fontSize).width <= width) ?? label;
 }
 
-function tagOfItem(item: MarkedItem, { level, decorationsOf }: MarkedScene): Tag {
+function tagOfItem(item: MarkedItem, { level, decorationsOf }: ItemScene): Tag {
   const { id, box, changeType } = item;
   const { hasTag, hasStep } = decorationsOf(id);
   const fontSize = tagFontSize(level);
