@@ -67,7 +67,8 @@ journey Track delivery: reads 15/s { patients -> tracking service -> location ca
     );
     return [exitCode, ...rows.flatMap(({ id, holds }) => (holds ? [] : id))];
   }
-  const unread = "catalog service -> mysql\norder service -> adyen\nlocation service -> locations (cassandra)\n";
+  const unread =
+    "catalog service -> mysql with a standby\norder service -> adyen\nlocation service -> locations (cassandra)\n";
   const good = `${unread}tracking service -> locations`;
   expect(await findMisses(good)).toEqual([0]);
   expect(await findMisses(`${good}\npatients -> lb: 5k/s per user`)).toEqual([1]);

@@ -53,8 +53,9 @@ test("a provider that is assumed to have no limit shows its rate, but no utiliza
 });
 
 test.each([
-  ["wide-column-store", { instances: 3 }, /^3.nodes(?!, sized up)/],
-  ["wide-column-store", { instances: 9 }, /^3.nodes, sized up$/],
+  ["wide-column-store", { instances: 3 }, /^3.nodes(?! assumed)/],
+  ["wide-column-store", { instances: 9 }, /^9.nodes assumed$/],
+  ["queue", { instances: 3 }, /^3.brokers assumed$/],
   ["document-store", { standbys: 1 }, /^Standby assumed$/],
 ])("a %s that's evaluated with %j says what differs from the diagram", (kindId, sized, caption) => {
   const node = { id: "readings", kind: kindId };
@@ -66,6 +67,7 @@ test.each([
     load: 1,
     headline: null,
     whatIfEffects: [],
+    redaction: null,
     nodeMetrics: new Map(),
   };
   const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };

@@ -18,7 +18,7 @@ import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
 import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { factRule } from "#src/core/design/guesses.ts";
+import { factRule, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -44,9 +44,10 @@ export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
 
 const noLimitCaption = "No limit assumed";
 
-/** Says that the card's metrics assume another rate limit, a standby, or more instances than the design has, without the count. */
-function resizedCaption({ node, kind }: CardSources, sizedDesign: Design | null): string | null {
-  const { settings, guessed } = sizedDesign?.nodes.get(node.id) ?? node;
+/** Says that the card's metrics assume another rate limit, a standby, or more instances than the design has. */
+function resizedCaption({ node, kind }: CardSources, sizedDesign: Design | null, hidesCount: boolean): string | null {
+  const evaluated = sizedDesign?.nodes.get(node.id) ?? node;
+  const { settings, guessed } = evaluated;
   const limit = settings?.["rateLimitPerSecond"];
   if (guessed?.["rateLimitPerSecond"] === factRule) return `Limit ${formatCount(Number(limit))}/s`;
   if (limit !== node.settings?.["rateLimitPerSecond"]) return noLimitCaption;
@@ -54,7 +55,10 @@ function resizedCaption({ node, kind }: CardSources, sizedDesign: Design | null)
   if (drawn === 1 && settings?.["standbys"] !== node.settings?.["standbys"]) return "Standby assumed";
   if (sized === undefined || sized === node.settings?.["instances"]) return null;
   if (isAutoSized(node, kind)) return "Auto-sized";
-  return sized === drawn ? null : `${nodeCaption(node, kind).split(", ")[0]}, sized up`;
+  if (sized === drawn) return null;
+  const countOf = (one: DesignNode) => nodeCaption(one, kind).split(", ")[0];
+  if (userSettings(node)["instances"] !== undefined) return `${countOf(node)}, sized up`;
+  return hidesCount ? "Auto-sized" : `${countOf(evaluated)} assumed`;
 }
 
 /** Returns a selector whose result keeps its identity, and that of its fields, until something visible changes. */
@@ -81,7 +85,7 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     const caption =
       hasMetrics && live === undefined
         ? (whatIfCaption(sizedFor(design, load), catalog, whatIfEffects, id, redaction !== null) ??
-          resizedCaption(sources, sizedDesign))
+          resizedCaption(sources, sizedDesign, redaction !== null))
         : null;
     const blockerName = metrics?.blockedBy && nodeName(design, metrics.blockedBy);
     // A simulation or a failure shows another state than the one whose staleness was computed.

@@ -8,7 +8,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import type { JourneyImpact } from "../evaluation/failures/assess-impact.ts";
 import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
-import { hasOwnStandby } from "../evaluation/failures/find-targets.ts";
+import { hasStandby } from "../evaluation/failures/find-targets.ts";
 import { isWaitedFor } from "../evaluation/is-waited-for.ts";
 import { isIn } from "../evaluation/node-queries.ts";
 
@@ -19,7 +19,7 @@ export function describeFailure(
 ): string | null {
   const name = nodeName(analyzed.design, target);
   if (type === "slow") return `Now ${name} becomes ${amount ?? 10}× slower.`;
-  const extent = amount || hasOwnStandby(analyzed, target) ? "one instance of " : "";
+  const extent = amount || hasStandby(analyzed, target) ? "one instance of " : "";
   if (type === "cold") return `Now ${extent}${name} restarts and comes back empty.`;
   if (type === "partition" || (amount ?? 1) !== 1) return null;
   if (!extent && isIn(analyzed.design, target, "server"))

@@ -5,14 +5,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { type AnalysisRequest, analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import { assessImpact, solveFailure } from "../evaluation/failures/assess-impact.ts";
-import {
-  findTargets,
-  hasOwnStandby,
-  hitsOne,
-  nodesOn,
-  pathsOf,
-  targetsOf,
-} from "../evaluation/failures/find-targets.ts";
+import { findTargets, hasStandby, hitsOne, nodesOn, pathsOf, targetsOf } from "../evaluation/failures/find-targets.ts";
 import { matchNodes } from "../evaluation/match-nodes.ts";
 import { isJourneyConnected } from "../evaluation/node-queries.ts";
 import { type Impact, impacts } from "../questions/curveball-schema.ts";
@@ -64,7 +57,7 @@ export function prepareFailure(request: FailureRequest): PreparedCurveball | nul
   const node = analyzed?.design.nodes.get(target);
   if (!analyzed || !node) return null;
   // A replica would hide a `down` effect, and the interviewer means the whole component.
-  const type = request.type === "down" && hasOwnStandby(analyzed, target) ? "errors" : request.type;
+  const type = request.type === "down" && hasStandby(analyzed, target) ? "errors" : request.type;
   const effect = { type, target } as const;
   const selector = { type, parts: [node.kind], take: "fullest" } as const;
   const says = describeFailure(analyzed, effect) ?? "";

@@ -9,22 +9,27 @@ import { analyzeForEvaluation } from "./analyzed-design.ts";
 import { checkMetric } from "./check-metric.ts";
 import { checkOutage } from "./check-outage.ts";
 import { evaluateConditions } from "./conditions.ts";
+import { hasStandby } from "./failures/find-targets.ts";
 
 const started = await startCurrentRecording("payment-on-ramp");
 
 test.each([
-  ["postgres", /assuming .* a standby for PostgreSQL\. .* because the diagram replicates other data$/],
-  ["postgres with a standby", /a replica$/],
-])("names a database whose standby is only assumed: %s", (database, expected) => {
+  ["postgres, dynamodb", false, /PostgreSQL fails, .* is unavailable$/],
+  ["postgres, session cache x3", false, /PostgreSQL fails, .* is unavailable$/],
+  ["postgres, ledger db with a standby", true, /assuming .* a standby for PostgreSQL\. .* another one .* has one$/],
+  ["postgres with a standby", true, /a replica$/],
+])("the condition and the failure agree on whether a database has a standby: %s", (stores, holds, expected) => {
   const spec = specOf(started);
   const client = [...spec.nodes.values()][0]?.name;
-  const design = drawSketch(`"${client}" -> api gateway -> payment service -> ${database}, dynamodb`, spec);
+  const design = drawSketch(`"${client}" -> api gateway -> payment service -> ${stores}`, spec);
   const { question } = started;
-  const conditions = evaluateConditions(analyzeRequest({ design, question, spec }), question, spec, "senior");
+  const analyzed = analyzeRequest({ design, question, spec });
+  const conditions = evaluateConditions(analyzed, question, spec, "senior");
   expect(conditions.find(({ id }) => id === "any-one-pay")?.result).toMatchObject({
-    holds: true,
+    holds,
     found: expect.stringMatching(expected),
   });
+  expect(hasStandby(required(analyzed, "analysis"), "postgresql")).toBe(holds);
 });
 
 test.each([

@@ -84,7 +84,7 @@ function describeAssumed(analyzed: AnalyzedDesign, journey: string): string {
   const isRelational = nodesOf(design, undrawn).some(
     (node) => node.kind === "relational-database" && !isDistributedDatabase(node, design),
   );
-  const reason = isRelational ? ". A relational database gets one because the diagram replicates other data" : "";
+  const reason = isRelational ? ". A relational database gets one because another one in the diagram has one" : "";
   return `spare instances and a standby for ${namesOf(design, undrawn)}${reason}`;
 }
 

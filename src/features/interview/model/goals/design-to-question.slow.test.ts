@@ -37,8 +37,8 @@ test("facts and data come from the journeys, and the candidate's copy names no c
   expect(question.facts.scope?.says).toContain(
     "“Track order” must read records from “Checkout” and “Courier location”.",
   );
-  // Nothing writes to this design's search index.
-  expect(question.reference?.misses).toEqual(["no-loose-ends"]);
+  // Nothing writes to this design's search index, and one of its databases has no replica.
+  expect(question.reference?.misses).toEqual(["no-loose-ends", "any-one-client-writes"]);
   expect(JSON.stringify(takeHomeCopy(question))).not.toMatch(/redis|postgres|kafka|"route"/i);
 });
 

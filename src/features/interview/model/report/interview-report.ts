@@ -29,7 +29,7 @@ import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, analyzeForEvaluation } from "../evaluation/analyzed-design.ts";
 import { confirmationsOf, repairsOf } from "../evaluation/confirmations.ts";
 import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
-import { hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
+import { hasAssumedCount, hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay } from "../recording/replay.ts";
@@ -105,6 +105,7 @@ export function buildInterviewReport({
       ...text(analysis.headline),
       ...text(final === null ? "" : describeResizing(final, final.design.nodes.keys())),
       ...text(final === null ? "" : describeStandbys(final.design)),
+      ...text(final === null ? "" : describeAssumedCounts(final.design)),
       ...text(describeRequirementChanges(round)),
       { type: "pictures", items: [render(endMs, "Final design")] },
       ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
@@ -129,6 +130,11 @@ export function buildInterviewReport({
 function describeStandbys(design: Design): string {
   const names = nodeNames(design, idsOf([...design.nodes.values()].filter(hasAssumedStandby)));
   return names.length === 0 ? "" : `The analysis assumes a standby for ${joinWithAnd(names)}.`;
+}
+
+function describeAssumedCounts(design: Design): string {
+  const names = nodeNames(design, idsOf([...design.nodes.values()].filter(hasAssumedCount)));
+  return names.length === 0 ? "" : `The analysis assumes the instance count of ${joinWithAnd(names)}.`;
 }
 
 const svgOptions = { theme: "page", withSource: false, isExpanded: true } as const;

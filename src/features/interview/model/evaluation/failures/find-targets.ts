@@ -9,7 +9,7 @@ import { type AnalyzedDesign, resolveEffect } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";
 import { isIn } from "../node-queries.ts";
 import { fillsAny, isDistributedDatabase } from "../roles/shared-roles.ts";
-import { hasSetting } from "../sketch/assume-settings.ts";
+import { hasAssumedStandby, hasSetting } from "../sketch/assume-settings.ts";
 import { tracePaths } from "../sketch/trace-paths.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 
@@ -64,8 +64,8 @@ export function isStateful(design: Design, id: string): boolean {
   return isIn(design, id, "store", "replica", "cache") || fillsAny(design, node, ["coordinator"]);
 }
 
-/** Returns true if the diagram replicates the component. Assumed standbys don't count. */
-export function hasOwnStandby({ design, sketch }: AnalyzedDesign, id: string): boolean {
+/** Returns true if the diagram replicates the component, or if its card shows an assumed standby. */
+export function hasStandby({ design, sketch }: AnalyzedDesign, id: string): boolean {
   const node = (sketch?.drawn ?? design).nodes.get(id);
   if (node === undefined || !(isStateful(design, id) || isIn(design, id, "broker"))) return false;
   const { standbys, replicasPerShard, copies, instances } = node.settings ?? {};
@@ -73,6 +73,7 @@ export function hasOwnStandby({ design, sketch }: AnalyzedDesign, id: string): b
   const count = Number(isIn(design, id, "cache") ? copies : instances);
   return (
     Boolean(standbys || replicasPerShard) ||
+    hasAssumedStandby(design.nodes.get(id)) ||
     count > 1 ||
     hasSetting(node, "members") ||
     isDistributedDatabase(node, design)
@@ -95,7 +96,7 @@ export function toWhatIfEffects(
   const oneInstance = { type: "down", target, amount: 1 } as const;
   // `readRepairs` makes a cache's replica one of its own copies.
   if (hasReplica && isIn(repaired, target, "cache")) return [oneInstance];
-  if (!hasOwnStandby(analyzed, target)) return [hasReplica ? { type: "down", target } : effect];
+  if (!hasStandby(analyzed, target)) return [hasReplica ? { type: "down", target } : effect];
   const hasInstances = listOutages(analyzed.analysis).some((one) => one.scope === "instance" && one.target === target);
   return hasInstances ? [oneInstance] : [];
 }

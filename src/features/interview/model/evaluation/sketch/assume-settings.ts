@@ -56,6 +56,8 @@ export const hasSetting = ({ kind }: DesignNode, key: string): boolean =>
 
 export const hasAssumedStandby = (node: DesignNode | undefined): boolean => node?.guessed?.["standbys"] === assumedRule;
 
+export const hasAssumedCount = (node: DesignNode): boolean => node.guessed?.["instances"] === assumedRule;
+
 /** Sets each value that the component's type accepts and that the candidate didn't set. */
 export function withAssumed(node: DesignNode, values: Settings): DesignNode {
   const typed = userSettings(node);
@@ -94,10 +96,9 @@ export function assumeSettings(
   const isFleet = (node: DesignNode): boolean =>
     categoryOf(node) === "server" && (hasTrait(node, "fleet") || Number(userSettings(node)["instances"]) > 1);
   const spreadsLoad = all.some((node) => isFleet(node) || fillsAny(design, node, ["load-balancer", "queue"]));
-  const replicatesData = all.some(
-    (node) =>
-      isDistributedDatabase(node, design) ||
-      (["store", "cache"].includes(categoryOf(node) ?? "") && hasReplica(node, design)),
+  // A whiteboard shows a standby once for databases of one type. A cache or another type of store says nothing.
+  const typesWithStandby = new Set(
+    all.filter((node) => Number(userSettings(node)["standbys"]) > 0).map(({ kind }) => kind),
   );
   const waitedFor = new Set(paths.flatMap(({ nodes }) => nodes));
   const scaling = new Map<string, Scaling>();
@@ -134,7 +135,7 @@ export function assumeSettings(
       scaling.set(node.id, isFixed ? "fixed" : "scaled");
       const sized = typed["capacityPerSecond"] === undefined ? withAssumed(open, largestPrimary) : open;
       if (hasReplica(node, design) || isManaged) return sized;
-      if (replicatesData && typed["standbys"] === undefined) return withValues(sized, { standbys: 1 });
+      if (typesWithStandby.has(node.kind) && typed["standbys"] === undefined) return withValues(sized, { standbys: 1 });
       singleIds.add(node.id);
       return sized;
     }
