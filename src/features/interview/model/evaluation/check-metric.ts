@@ -4,6 +4,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { QuestionMetricName, TestOfType } from "../questions/question.ts";
@@ -103,8 +104,10 @@ function checkVisits(test: TestOfType<"figure">, analyzed: AnalyzedDesign, base:
   if (best !== null && isWithin(best, undefined, atMost))
     return { ...base, holds: true, value: best, found: `${name}: only cache misses reach ${visited}` };
   const isEveryRequest = analyzed.sketch !== null && base.value === 1;
-  if (analyzed.sketch !== null && base.holds === true && (base.value ?? 1) < 1)
-    return { ...base, found: `${name}: only some requests reach ${visited}` };
+  const visits = base.value ?? 1;
+  const demand = itemById(analyzed.report.journeys, journey)?.offeredPerSecond ?? 0;
+  if (analyzed.sketch !== null && base.holds === true && visits < 1)
+    return { ...base, found: `${name}: only some requests reach ${visited} (${formatRateOf(visits * demand)})` };
   return {
     ...base,
     found: isEveryRequest

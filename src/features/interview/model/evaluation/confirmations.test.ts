@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { findOffRoute, joinRoute, leaveRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { withSettings } from "#tests/support/interview/interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
@@ -9,6 +10,8 @@ import { printRecording, type Recording, specOf } from "../recording/recording.t
 import { createReplay, lastDesign } from "../recording/replay.ts";
 import { endTimeOf, roundOf } from "../round/interview-round.ts";
 import { analyzeRecording } from "./analyze-recording.ts";
+import { analyzeRequest } from "./analyze-request.ts";
+import { readingOf } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
 import { confirmationsOf, confirmPathEvent, describeCorrections, listPaths } from "./confirmations.ts";
 import { adoptJourneys } from "./sketch/adopt-journeys.ts";
@@ -167,4 +170,19 @@ test("a correction can't use a connection that wasn't drawn", () => {
   const event = confirmPathEvent(lastDesign(appendDrawing(drawn, "redirect service ~> clicks kafka")), "redirect");
   expect(lastDesign(appendSteps(confirmed, event))).toEqual(lastDesign(confirmed));
   expect(statusesOf(appendSteps(confirmed, event))["redirect"]).toBe("changed");
+});
+
+test.each([
+  ["falcon", true],
+  ["analytics-worker", false],
+  ["events-queue", false],
+])("an answer makes %s the waiting room only if requests enter there: %s", async (id, holds) => {
+  const text = `Fans -> lb -> Falcon (service) -> booking service -> postgres
+    booking service -> events queue -> analytics worker`;
+  const sale = appendDrawing(await startCurrentRecording("ticket-booking"), text);
+  const design = lastDesign(sale);
+  expect(design.nodes.has(id)).toBe(true);
+  const confirmations = { journeys: [], roles: { "waiting-room": [id] } };
+  const analyzed = analyzeRequest({ design, question: sale.question, spec: specOf(sale), confirmations });
+  expect(findById(readingOf(analyzed).roles, "waiting-room")?.nodes).toEqual(holds ? [id] : []);
 });

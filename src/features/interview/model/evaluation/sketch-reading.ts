@@ -20,7 +20,7 @@ export interface RoleMatch {
   readonly nodes: readonly string[];
   /** Every node that could fill the role, likeliest first. */
   readonly candidates: readonly string[];
-  /** Set if the nodes are where an entity lives. `records` names it, as in "seat sales". */
+  /** Set if the nodes are where an entity lives. `records` names it, as in "seat statuses". */
   readonly entity?: { readonly records: string; readonly isSuggested: boolean };
   /** Nodes that are named for the role, but that none of its journeys uses. */
   readonly offRoute?: readonly string[];

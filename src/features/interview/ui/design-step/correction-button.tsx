@@ -15,8 +15,9 @@ import {
   needsConfirmation,
 } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { RoleMatch } from "#src/features/interview/model/evaluation/sketch-reading.ts";
+import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import { useLog } from "../interview-context.ts";
+import { useInterview, useLog } from "../interview-context.ts";
 import styles from "./design-step.module.css";
 import { RoleField } from "./role-field.tsx";
 
@@ -28,8 +29,12 @@ interface CorrectionProps {
 
 /** Offers to correct how the diagram was read if a check isn't met. Once used, the button stays, so that focus does. */
 export function CorrectionButton(props: CorrectionProps): ReactElement | null {
+  const { log, round } = useInterview();
   const [isOpen, setIsOpen] = useState<boolean>();
-  return props.check.isMet && isOpen === undefined ? null : (
+  if (props.check.isMet && isOpen === undefined) return null;
+  // Both people share the recording, so a correction would also change the interviewer's scores.
+  if (round.isLed && log.by === candidate) return <small>Your interviewer can correct a route or role.</small>;
+  return (
     <>
       <Button size="small" onClick={() => setIsOpen(true)}>
         Correct a route or role

@@ -29,7 +29,7 @@ test("fails a read of a store that holds other data, and says that the placement
   const { result, details } = await judge("ticket-booking", wrongStore);
   expect(result("answered-browse")).toMatchObject({
     holds: false,
-    found: '"View the seat map" reads only Email templates, and the seat sales are in Seats DB',
+    found: '"View the seat map" reads only Email templates, and the seat statuses are in Seats DB',
   });
   expect(details).toContain("The bookings live in: Seats DB (suggested)");
 });
@@ -37,8 +37,8 @@ test("fails a read of a store that holds other data, and says that the placement
 test("takes a line with holds as the answer, but still needs a write to that store", async () => {
   const text = `${sale}; Booking service -> Stripe; Seat map service -> Falcon (redis)\nFalcon holds ShowSeat`;
   const unfilled = await judge("ticket-booking", text);
-  expect(unfilled.details).toContain("The seat sales live in: Falcon\n");
-  expect(unfilled.result("answered-browse")?.found).toContain("reads Falcon, and nothing sends it the seat sales");
+  expect(unfilled.details).toContain("The seat statuses live in: Falcon\n");
+  expect(unfilled.result("answered-browse")?.found).toContain("reads Falcon, and nothing sends it the seat statuses");
   const filled = await judge("ticket-booking", `${text}\nBooking service -> Falcon`);
   expect(filled.result("answered-browse")?.holds).toBe(true);
 });
@@ -50,6 +50,16 @@ test.each([
 ])("decides whether a queued payment's result is stored with %s: %s", async (line, holds) => {
   const text = `${sale}; Seat map service -> Seats DB; Booking service -> Payment queue\n${line}`;
   expect((await judge("ticket-booking", text)).result("answered-pay")?.holds).toBe(holds);
+});
+
+test("names the cache and the store behind it as a read's source, not the CDN", async () => {
+  const text = `Fans -> cdn -> api gateway -> Seat map service, Booking service
+    Seat map service -> Seat map cache, Bookings postgres; Booking service -> Bookings postgres, Stripe`;
+  const { result } = await judge("ticket-booking", text);
+  expect(result("answered-browse")?.found).toBe(
+    "The seat statuses come from Seat map cache, and from Bookings Postgres on a miss",
+  );
+  expect(result("map-offloaded")?.found).toMatch(/only some requests reach Bookings Postgres \([\d,]+.req\/s\)$/);
 });
 
 test("fails a delivery that nothing triggers", async () => {

@@ -6,7 +6,7 @@ import {
 } from "#src/analysis/inference/entities/follow-writes.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import type { TestOfType } from "../../questions/question.ts";
 import { durableStores, isMemoryEnough } from "../../questions/question-entities.ts";
 import type { AnalyzedDesign, SketchFacts } from "../analyzed-design.ts";
@@ -242,11 +242,21 @@ function checkRead(subject: Subject, reader: JourneyPath): CheckResult {
   const filled = entity.from === undefined ? subject.reached : results;
   const empty = expected.filter((id) => !filled.has(id) && needsWriter(subject, id, carriers));
   const isEmpty = empty.length > 0 && (subject.isAnswered || empty.length === expected.length);
-  const carrier =
-    carriers.find((id) => holders.includes(id)) ?? carriers.find((id) => holdsData(drawn, id)) ?? carriers[0];
-  if (carrier !== undefined && !isEmpty)
-    return { holds: true, at: [carrier], found: `The ${entity.plural} come from ${namesOf(drawn, [carrier])}` };
+  if (carriers.length > 0 && !isEmpty) return passedRead(subject, carriers, excluding(expected, empty));
   return missedRead(subject, reader, isEmpty ? empty : holders.filter((id) => used.includes(id)));
+}
+
+/** Names the holder that serves the read, or else the store behind it. A CDN only repeats their responses. */
+function passedRead(subject: Subject, carriers: readonly string[], readHolders: readonly string[]): CheckResult {
+  const { entity, holders, sketch } = subject;
+  const { drawn } = sketch;
+  const stores = carriers.filter((id) => holdsData(drawn, id) && drawn.nodes.get(id)?.kind !== "cdn");
+  const filled = carriers.filter((id) => holders.includes(id));
+  const source = [...filled, ...stores, ...carriers].slice(0, 1);
+  const caches = filled.length > 0 ? [] : readHolders.filter((id) => isIn(drawn, id, "cache"));
+  const origin = namesOf(drawn, source);
+  const names = caches.length === 0 ? origin : `${namesOf(drawn, caches)}, and from ${origin} on a miss`;
+  return { holds: true, at: [...caches, ...source], found: `The ${entity.plural} come from ${names}` };
 }
 
 /** @param unfilled The holders that the journey reads, but that the records never reach. */

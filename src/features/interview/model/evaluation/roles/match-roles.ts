@@ -12,19 +12,33 @@ import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { excluding, findById, idsOf, isSubset, unique } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
 import type { Question, Role, SharedRoleId } from "../../questions/question.ts";
-import { categoryOf, isIn, nodesOf } from "../node-queries.ts";
+import { categoryOf, isIn, nodesOf, sourcesOf } from "../node-queries.ts";
 import type { Confirmations, JourneyPath, RoleMatch } from "../sketch-reading.ts";
 import { fillsAny } from "./shared-roles.ts";
 
-/** Returns the IDs of the nodes whose type lets them fill the role. */
-export function candidatesForRole(design: Design, { types, namedTypes = [] }: Role): readonly string[] {
-  const all = [...types, ...namedTypes];
-  return idsOf([...design.nodes.values()].filter((node) => fillsAny(design, node, all)));
+/** These act on a request before a service handles it. */
+const gateRoles: readonly SharedRoleId[] = ["admission-control", "rate-limiter", "load-balancer", "cdn"];
+
+function nodesOfRoleType(design: Design, { types, namedTypes = [] }: Role): readonly DesignNode[] {
+  return [...design.nodes.values()].filter((node) => fillsAny(design, node, [...types, ...namedTypes]));
+}
+
+/**
+ * Returns the IDs of the nodes whose type and position let them fill the role. If neither its type nor its name makes a
+ * component a gate, it must be where requests enter.
+ */
+export function candidatesForRole(design: Design, role: Role): readonly string[] {
+  const typed = nodesOfRoleType(design, role);
+  if (role.types.length === 0 || !isSubset(role.types, gateRoles)) return idsOf(typed);
+  const named = namedForRole(design, role);
+  const isAtEntry = ({ id }: DesignNode): boolean =>
+    sourcesOf(design, id).some((caller) => caller.kind === "cdn" || isIn(design, caller.id, "source", "router"));
+  return idsOf(typed.filter((node) => fillsAny(design, node, role.types) || named.includes(node) || isAtEntry(node)));
 }
 
 /** Returns the nodes that the diagram assigns to the role: by their names, or else by their connections' labels. */
 export function namedForRole(design: Design, role: Role): readonly DesignNode[] {
-  const named = guessNodesForRole(design, nodesOf(design, candidatesForRole(design, role)), role);
+  const named = guessNodesForRole(design, nodesOfRoleType(design, role), role);
   // A location service in front of a location cache isn't the store itself.
   const caches = role.types[0] === "cache" ? named.filter((node) => fillsAny(design, node, ["cache"])) : [];
   return named.filter(
@@ -51,7 +65,7 @@ export function matchRoles(context: RoleContext): readonly RoleMatch[] {
     if (stores.some(({ id }) => id === role.id)) return [];
     const { likeliest, others, isUnclear } = rankCandidates(context, role);
     const confirmed = new Map(Object.entries(context.confirmations?.roles ?? {})).get(role.id);
-    const nodes = confirmed?.filter((id) => context.design.nodes.has(id)) ?? likeliest;
+    const nodes = confirmed?.filter((id) => candidatesForRole(context.design, role).includes(id)) ?? likeliest;
     if (role.isOptional && nodes.length === 0) return [];
     const offRoute = nodes.length > 0 || confirmed ? [] : idsOf(namedForRole(context.design, role));
     return {
