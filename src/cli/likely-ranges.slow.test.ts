@@ -42,18 +42,18 @@ async function run(file: Design, options: { json?: boolean; all?: boolean } = { 
 }
 
 it("returns the same ranges from the CLI, the library, and MCP, and keeps the intervals", async () => {
-  const { text, design } = await run(queueWithSlo(110), { json: true });
-  const { likely } = library.analyze(queueWithSlo(110));
+  const { text, design } = await run(queueWithSlo(130), { json: true });
+  const { likely } = library.analyze(queueWithSlo(130));
   expect(likely.inputs[0]).toMatchObject({ id: "api", setting: "capacityPerSecond", range: [60, 160] });
   expect(JSON.parse(text)).toMatchObject({ likely, intervals: { samples: 200 } });
   expect(formatAnalysisResponse(design, {}, true).data["likely"]).toEqual(likely);
 });
 
 it("prints the same ranges in the CLI, MCP, and the reports of the CLI and the editor", async () => {
-  const { text, design, exitCode } = await run(queueWithSlo(110));
+  const { text, design, exitCode } = await run(queueWithSlo(130));
   const [, range = "none"] = /p99 latency of buy: (\d+ to \d+)\sms/.exec(text) ?? [];
   expect(exitCode).toBe(0);
-  expect((await run(queueWithSlo(110), {})).text).toContain(`likely ${range}`);
+  expect((await run(queueWithSlo(130), {})).text).toContain(`likely ${range}`);
   expect(text).toMatch(/Likely met: p99 latency of buy is 92\sms/);
   expect(text).toMatch(/Measure next: .* capacityPerSecond in node "api", .* plimsoll calibrate\./);
   const response = formatAnalysisResponse(design, {}, false).lines.join("\n");

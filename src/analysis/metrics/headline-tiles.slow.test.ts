@@ -323,7 +323,7 @@ describe("significant digits", () => {
 
 test("the cost tile shows its range, and rates the budget during an overload", () => {
   const file = singleService(100, [{ ratePerSecond: 200 }], { monthlyCost: 16_000 });
-  const { design, report } = analyzeFile({ ...file, requirements: { monthlyBudget: 22_000 } });
+  const { design, report } = analyzeFile({ ...file, requirements: { monthlyBudget: 24_000 } });
   const partial = { ...report, cost: { ...report.cost, isLowerBound: true } };
   const none = { maxPerSecond: null, p99Ms: null, availability: null, overloadChance: 0, journeys: [], inputs: [] };
   const likely = { ...none, maxThroughputPerSecond: null, answeredRatio: null, monthlyCost: [13_000, 28_000] } as const;
@@ -331,6 +331,6 @@ test("the cost tile shows its range, and rates the budget during an overload", (
     likely: "likely $13,000 to $28,000",
     likelyInFull: "likely $13,000 to $28,000",
     spread: [13 / 16, 28 / 16],
-    detail: "$22,000 budget likely met",
+    detail: "$24,000 budget likely met",
   });
 });

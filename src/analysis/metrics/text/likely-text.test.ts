@@ -64,6 +64,8 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
   [50, [40, 90], 0.09, null],
   [50, [40, 90], 0.1, "likely met"],
   [50, [40, 120], 0, "likely met"],
+  [50, [40, 90], 0.3, "likely met"],
+  [50, [40, 90], 0.45, "at risk"],
   [50, [40, 90], 0.5, "at risk"],
   [95, [90, 200], 0, "at risk"],
   [110, [80, 150], 0, "likely missed"],

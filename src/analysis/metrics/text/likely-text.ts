@@ -138,6 +138,9 @@ function chanceWithin(metric: LikelyMetric, [low, high]: LikelyRange, target: nu
   return 0.1 + 0.8 * (best > 0 ? Math.log(limit / best) / Math.log(worst / best) : limit / worst);
 }
 
+/** "Likely" means odds of at least two to one. An SLO with nearly even odds is at risk. */
+const minLikelyChance = 2 / 3;
+
 type Outlook = "likely met" | "at risk" | "likely missed";
 
 /** Returns null if the SLO or budget has the same result throughout the likely range. An SLO at risk counts as met. */
@@ -146,7 +149,7 @@ export function sloOutlook(slo: SloResult, likely: LikelyRanges | null): Outlook
   const { metric, range, overloadChance } = spreadOf(slo, likely);
   const isInside = range !== null && !isExact(metric, range) && range[0] <= slo.target && slo.target <= range[1];
   const metChance = (1 - overloadChance) * (isInside ? chanceWithin(metric, range, slo.target) : 1);
-  if (slo.met) return metChance <= 0.5 ? "at risk" : isInside || overloadChance >= 0.1 ? "likely met" : null;
+  if (slo.met) return metChance < minLikelyChance ? "at risk" : isInside || overloadChance >= 0.1 ? "likely met" : null;
   return isInside && overloadChance <= 0.9 ? "likely missed" : null;
 }
 
