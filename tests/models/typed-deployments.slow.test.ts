@@ -34,11 +34,11 @@ test.each(["fastapi", "python fastapi", "aiohttp", "kotlin ktor", "spring webflu
   },
 );
 
-// The tolerance covers the rounding of hourly prices.
+// The tolerance covers the rounding of hourly prices. ClickHouse and MinIO store two copies, and an i4i has local disks.
 test.each([
-  ["clickhouse (3 x i4i.xlarge, 2 TB of data)", 3 * 0.343 * 730],
+  ["clickhouse (3 x i4i.xlarge, 2 TB of data)", 3 * 0.343 * 730 + 0.08 * (2 * 2000 - 3 * 937)],
   ["redshift (2 x ra3.xlplus, 1 TB)", 2 * 1.086 * 730 + 24],
-  ["minio (4 x m6i.xlarge, 10 TB)", 4 * 0.192 * 730 + 800],
+  ["minio (4 x m6i.xlarge, 10 TB)", 4 * 0.192 * 730 + 2 * 800],
   ["nfs (m6i.large, 1 TB)", 0.096 * 730 + 80],
   ["mongodb atlas (M30)", 0.54 * 730],
   ["orders (mongodb atlas, M30)", 0.54 * 730],
