@@ -161,7 +161,7 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await expect(region(interviewer, "Conversation")).toContainText(/Right\.|Not quite\./, longTimeout);
   await finishInterview(interviewer);
   await Promise.all([waitForScores(candidate), waitForScores(interviewer)]);
-  await expect(candidate.getByText(/hasn't shared the question's conditions/)).toBeVisible();
+  await expect(candidate.getByText(/hasn't shared all of the question's checks/)).toBeVisible();
   await pressButton(candidate, "Export");
   const file = (await captureDownload(candidate, () => pressButton(candidate, "Download recording"))).bytes.toString();
   await candidate.keyboard.press("Escape");

@@ -194,7 +194,7 @@ function describeDualWrites(writes: readonly DualWrite[]): StructuralFinding {
     detection: `Alert on failed writes, and reconcile ${names}.`,
     response: "Replay the missing writes.",
     prevention:
-      "Write once and propagate the change. Use a stream with one consumer group per destination, or a transactional outbox.",
+      "Write once, and propagate the change with a transactional outbox or a stream. Give each destination its own consumer group.",
   };
 }
 

@@ -1,4 +1,4 @@
-import { Check, Minus, X } from "lucide-react";
+import { Ban, Check, Minus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useState } from "react";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -12,8 +12,9 @@ import { mergeByCause } from "#src/features/interview/model/rubric/review-item.t
 import styles from "./interview.module.css";
 import { useEvaluation, useInterview } from "./interview-context.ts";
 
-function ResultIcon({ passed }: { readonly passed: boolean | null }) {
-  const [Icon, name] = passed === null ? [Minus, "Not assessed"] : passed ? [Check, "Met"] : [X, "Not met"];
+function ResultIcon({ isMet: passed, isUncredited }: CheckRow) {
+  const undecided = isUncredited ? ([Ban, "No credit"] as const) : ([Minus, "Not assessed"] as const);
+  const [Icon, name] = passed === null ? undecided : passed ? [Check, "Met"] : [X, "Not met"];
   return <Icon className={styles["sign"]} role="img" aria-label={`${name}:`} data-holds={passed} />;
 }
 
@@ -22,6 +23,8 @@ interface CheckRow {
   readonly title: string;
   /** A row without a result has no icon. */
   readonly isMet?: boolean | null;
+  /** True if a row that's undecided still counts in the total. */
+  readonly isUncredited?: boolean;
   readonly aside?: string;
   readonly subtitle?: string | null;
   readonly at?: readonly string[];
@@ -51,7 +54,7 @@ export function CheckList<Row extends CheckRow>({ rows, label, onShow, children 
       {rows.map((row) => (
         <li key={row.id} className={styles["verdict"]}>
           <button type="button" aria-expanded={row === open} onClick={() => show(row === open ? undefined : row)}>
-            {row.isMet !== undefined && <ResultIcon passed={row.isMet} />}{" "}
+            {row.isMet !== undefined && <ResultIcon {...row} />}{" "}
             <span>
               {row.title} {row.subtitle && <em>{row.subtitle}</em>}
             </span>{" "}

@@ -1,7 +1,7 @@
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent } from "#src/core/util/format.ts";
-import { findPrediction } from "../curveballs/throw-curveball.ts";
+import { findPrediction, predictionId } from "../curveballs/throw-curveball.ts";
 import { isApproach, unlistedReply } from "../deep-dives/branches.ts";
 import { solutionLevel } from "../hints/hints.ts";
 import { roleName } from "../questions/question-entities.ts";
@@ -84,7 +84,9 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
     case "asked":
       return isApproach(event.asked) ? [] : [{ ...fromInterviewer(event.asked.text), about: event.asked.about }];
     case "answered":
-      return answerLines(event, round);
+      return answerLines(event, round, describeRequirement(event.asked, recording, round));
+    case "put-away":
+      return withdrawnLines(event, recording, round);
     case "curve-ball":
       return findPrediction(round, event.ball) ? [] : [fromInterviewer(event.ball.says)];
     case "over":
@@ -123,7 +125,7 @@ function describeConfirmation(event: EventOf<"role" | "rate">, recording: Record
     : "";
 }
 
-function answerLines(event: EventOf<"answered">, { questions }: Round): readonly Line[] {
+function answerLines(event: EventOf<"answered">, { questions }: Round, requirement: string): readonly Line[] {
   const question = questions.get(event.asked);
   if (question?.answered !== event) return [];
   const { asked } = question;
@@ -134,8 +136,24 @@ function answerLines(event: EventOf<"answered">, { questions }: Round): readonly
   const isRight = isCorrectAnswer(asked, value);
   if (isRight === null) return [given, fromInterviewer(question.by === candidate ? asked.worked : "")];
   const correction = `The answer: ${formatCorrectAnswer(asked)}. ${feedbackOn(asked, "right" in asked.answer ? asked.answer.right : null)}`;
-  const text = joinNonEmpty([feedbackOn(asked, value), !isRight && correction.trim(), asked.worked], "\n");
+  const text = joinNonEmpty([feedbackOn(asked, value), !isRight && correction.trim(), asked.worked, requirement], "\n");
   return [given, { ...fromInterviewer(text), verdict: isRight ? "right" : "wrong", about: asked.about }];
+}
+
+/** The choice of an approach is otherwise shown only with its answer. */
+function withdrawnLines(event: EventOf<"put-away">, recording: Recording, round: Round): readonly Line[] {
+  const question = round.questions.get(event.asked);
+  if (question?.answered !== null || question.dismissedAtMs !== event.atMs) return [];
+  const { asked } = question;
+  return [fromInterviewer(isApproach(asked) ? asked.text : describeRequirement(asked.id, recording, round))];
+}
+
+/** A failure can require more than the scope did. Saying so before the prediction would give its answer away. */
+function describeRequirement(questionId: string, recording: Recording, { curveballs }: Round): string {
+  const thrown = [...curveballs.values()].find(({ curveball }) => predictionId(curveball.id) === questionId);
+  const journey = thrown?.curveball.journey;
+  if (thrown === undefined || journey === undefined || thrown.recoveredAtMs === thrown.atMs) return "";
+  return `From now on, ${journeyName(specOf(recording), journey)} must survive this.`;
 }
 
 const feedbackOn = ({ feedback }: FollowUpQuestion, value: CandidateAnswer): string =>

@@ -18,11 +18,9 @@ export const questionItemId = ({ id }: FollowUpQuestion): string => `question ${
 
 export const hadInterviewer = ({ events }: Log): boolean => eventsOf(events, "lead").length > 0;
 
-/** Returns an interviewer's latest rating of the answer. The candidate's own rating is no evidence. */
-export function findRating({ events }: Log, asked: FollowUpQuestion): Pick<Assessment, "source" | "isMet"> | undefined {
-  const rating = eventsOf(events, "checked").findLast(
-    ({ item, by }) => item === questionItemId(asked) && by !== candidate,
-  );
+/** Returns an interviewer's latest rating of an item. The candidate's own rating is no evidence. */
+export function findRating({ events }: Log, itemId: string): Pick<Assessment, "source" | "isMet"> | undefined {
+  const rating = eventsOf(events, "checked").findLast(({ item, by }) => item === itemId && by !== candidate);
   return rating && { source: "interviewer", isMet: rating.isMet };
 }
 
@@ -61,6 +59,6 @@ export function assessAnswer(log: Log, question: QuestionState): Assessment {
     isMet: gradeAnswer(log, question),
     evidence: describeAnswer(question),
     advice: asked.idea ?? `Work through this again: ${asked.text}`,
-    ...findRating(log, asked),
+    ...findRating(log, questionItemId(asked)),
   };
 }

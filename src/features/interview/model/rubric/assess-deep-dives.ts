@@ -1,6 +1,6 @@
 import { findById } from "#src/core/util/collections.ts";
 import { admitsNotKnowing, deepDiveProgress, deepDiveQuestion, isUnlisted } from "../deep-dives/branches.ts";
-import { assessAnswer, findRating } from "../follow-ups/assess-follow-ups.ts";
+import { assessAnswer, findRating, questionItemId } from "../follow-ups/assess-follow-ups.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
 import type { Recording } from "../recording/recording.ts";
 import { allMet, type Check } from "../round/assessment.ts";
@@ -12,7 +12,8 @@ import { type DraftItem, unlistedCause } from "./review-item.ts";
 export function assessDeepDive(recording: Recording, round: Round, dive: DeepDive): DraftItem {
   const started = deepDiveProgress(round, dive.id).prompt ?? findById(round.startedDeepDives, dive.id);
   const asked = deepDiveQuestion(dive);
-  const rating = findRating(recording, asked);
+  const rating = findRating(recording, questionItemId(asked));
+  const verdict = rating?.isMet ? "good" : "weak";
   const check = checkAnswers(recording, round, dive);
   return {
     id: deepDiveStep(dive.id),
@@ -25,7 +26,7 @@ export function assessDeepDive(recording: Recording, round: Round, dive: DeepDiv
     asked,
     ...check,
     ...(started ? { atMs: started.atMs } : { isSkipped: true, evidence: "The interview didn't reach this topic." }),
-    ...(rating && check.isMet === null && { evidence: "An interviewer rated your answer." }),
+    ...(rating && check.isMet === null && { evidence: `An interviewer rated your answer as ${verdict}.` }),
     ...rating,
   };
 }

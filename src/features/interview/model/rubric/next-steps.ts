@@ -1,7 +1,7 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { ascending, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Gap } from "../evaluation/rank-gaps.ts";
 import { topics } from "../questions/question.ts";
@@ -103,10 +103,16 @@ function describeStep(first: ReviewItem, items: readonly ReviewItem[], design: D
   };
 }
 
+function describeFailureMiss({ isUnhandled, isForfeited, asked, evidence }: ReviewItem): string {
+  if (isForfeited) return evidence;
+  if (isUnhandled) return firstSentence(asked?.worked || "The design didn't handle it.");
+  return "The design handled it, but your prediction missed.";
+}
+
 function explainStep(first: ReviewItem, items: readonly ReviewItem[]): string {
   switch (first.kind) {
     case "curve ball":
-      return first.title;
+      return joinNonEmpty([first.title, describeFailureMiss(first)], " ");
     case "number":
       return items.map(({ title, evidence }) => `${title}: ${firstSentence(evidence)}`).join(" ");
     case "topic": {

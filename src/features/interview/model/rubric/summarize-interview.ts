@@ -2,10 +2,10 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { describeCorrections } from "../evaluation/confirmations.ts";
 import { rankGaps } from "../evaluation/rank-gaps.ts";
-import { isOwnPrompt } from "../questions/question.ts";
+import { isCandidateCopy, isOwnPrompt } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
-import { type Area, measureAreas } from "./areas.ts";
+import { type Area, type AreaId, measureAreas } from "./areas.ts";
 import { collectItems } from "./collect-items.ts";
 import { type GivenLevel, listGivenLevels } from "./given-level.ts";
 import { findNextSteps, type NextStep } from "./next-steps.ts";
@@ -14,6 +14,8 @@ import type { ReviewItem } from "./review-item.ts";
 /** The content that leads the review, the report, and the command line's output. */
 export interface InterviewSummary extends Pick<RecordingAnalysis, "roles"> {
   readonly areas: readonly Area[];
+  /** The areas with checks that the candidate's copy of the question leaves out. */
+  readonly partialAreas: readonly AreaId[];
   /** The limits of the assessment, any help that the candidate took, and any corrections. */
   readonly basis: string;
   readonly givenLevels: readonly GivenLevel[];
@@ -21,6 +23,7 @@ export interface InterviewSummary extends Pick<RecordingAnalysis, "roles"> {
   readonly items: readonly ReviewItem[];
 }
 
+const partialBasis = "Scope and Diagram count only the general checks. The interviewer has the others.";
 const customBasis =
   "A custom prompt has only the general checks, so nothing checks that the design solves this problem.";
 
@@ -33,9 +36,11 @@ export function summarizeInterview(
   const recording = { ...full, events: full.events.filter(({ type }) => !hidesRatings || type !== "checked") };
   const items = collectItems(recording, analysis);
   const areas = measureAreas(items, recording);
+  const isPartial = hidesRatings && isCandidateCopy(recording.question);
   return {
     areas,
-    basis: describeBasis(recording, items),
+    partialAreas: isPartial ? ["scope", "diagram"] : [],
+    basis: joinNonEmpty([isPartial && partialBasis, describeBasis(recording, items)], " "),
     givenLevels: listGivenLevels(recording),
     roles: analysis.roles,
     nextSteps: findNextSteps(items, areas, rankGaps(analysis, recording.level), lastDesign(recording)),

@@ -1,4 +1,5 @@
 import { definedFields } from "#src/core/util/collections.ts";
+import { findRating } from "../follow-ups/assess-follow-ups.ts";
 import type { Question } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
@@ -16,12 +17,14 @@ type Expected = Question["numbers"][number];
 export const knownNumbers = ({ numbers }: Question): readonly Expected[] =>
   numbers.filter(({ from }) => from !== withheldPlaceholder);
 
-export function describeEstimate(estimate: number | null, { unit, value, from }: Expected): string {
+export function describeEstimate(
+  estimate: number | null,
+  { unit, value, from }: Expected,
+  ifMissing = "You didn't estimate this.",
+): string {
   const { format } = estimateUnitFormats[unit];
   const given =
-    estimate === null
-      ? "You didn't estimate this."
-      : `You estimated ${format(estimate)} (${describeEstimateError(estimate, value)}).`;
+    estimate === null ? ifMissing : `You estimated ${format(estimate)} (${describeEstimateError(estimate, value)}).`;
   if (estimate !== null && errorFactor(estimate, value) < 1.1) return given;
   return `${given} Answer: ${format(value)}, from ${from}.`;
 }
@@ -64,20 +67,26 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
     const wasVisible = isClose && unaided === null;
     const isUndecided = estimate === null ? !isRequired : wasVisible;
     const caveat = wasVisible ? " This isn't scored, because the answer was already visible." : "";
+    const id = `number ${expected.id}`;
+    const rating = findRating(recording, id);
+    const unread = rating
+      ? `An interviewer rated your estimate as ${rating.isMet ? "good" : "weak"}.`
+      : "Plimsoll doesn't check estimates given in chat or aloud, but an interviewer can rate them.";
     return {
-      id: `number ${expected.id}`,
+      id,
       phase: "numbers",
       area: "problem-navigation",
       from: "mid",
       title: expected.asks,
       source: "computed",
       isMet: isUndecided ? null : isClose,
-      isSkipped: isSolo && estimate === null,
-      evidence: describeEstimate(estimate, expected) + caveat,
+      isSkipped: isSolo && estimate === null && !rating,
+      evidence: describeEstimate(estimate, expected, isSolo && !rating ? undefined : unread) + (rating ? "" : caveat),
       advice: "Ask for every input of an estimate, then write out the calculation one factor at a time.",
       cause: "estimates",
       at: [],
       ...definedFields({ atMs: round.numbers.get(expected.id)?.atMs }),
+      ...rating,
     };
   });
 }

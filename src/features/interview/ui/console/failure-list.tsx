@@ -2,6 +2,7 @@ import { type ReactElement, useCallback } from "react";
 import { useStore } from "zustand";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import {
   nextCurveballs,
   type PreparedCurveball,
@@ -20,10 +21,12 @@ import { ConsoleButton } from "./console-button.tsx";
 export function FailureList(): ReactElement {
   const { recording, round } = useInterview();
   const { prompts, isStale } = useStore(useConsole().store);
+  const open = findUnansweredQuestion(round);
   const nodeId = useSession(({ design, selectedNodes }) => [...selectedNodes].find((id) => design.nodes.has(id)));
   return (
     <>
       <p>{prompts?.blocker ?? "Select any component to make it fail."}</p>
+      {open && <b role="status">Starting a failure withdraws the unanswered question: {open.text}</b>}
       {nodeId &&
         !isStale &&
         failureTypes.map((type) => <ComponentFailure key={nodeId + type} nodeId={nodeId} type={type} />)}

@@ -23,7 +23,9 @@ export function RiskList(): ReactElement {
   }));
   if (evaluation === null)
     return <p>{failure === null ? "Evaluating…" : `Couldn't evaluate the design: ${failure}.`}</p>;
-  const unmet = conditionRows(evaluation.conditions, recording.level).filter(({ isMet }) => isMet === false);
+  const unmet = conditionRows(evaluation.conditions, recording.level)
+    .filter(({ isMet }) => isMet === false)
+    .map((row) => ({ ...row, title: row.found, subtitle: `Not met: ${row.title}` }));
   const hints = findDesignHints({ recording, evaluation, paths }, round);
   const { traps } = recording.question;
   return (

@@ -1,7 +1,5 @@
 import type { ReactElement } from "react";
-import { journeyName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { findPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -18,13 +16,11 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
   const isUnconfirmed = usePaths().some(needsConfirmation);
   const passes = result?.holds === true && !isUnconfirmed;
   const feedback = findPrediction(round, curveball)?.asked.worked;
-  const design = useDesign();
-  const journey = curveball.journey && journeyName(design, curveball.journey);
   return (
     <>
       <Bubble>
         <span role="status">
-          {isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback, journey)}
+          {isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback)}
         </span>
       </Bubble>
       {!round.isLed && (
@@ -43,11 +39,9 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
 }
 
 /** Doesn't repeat the `feedback` on the prediction, which is just above. */
-function describeStatus(result: Recovery | null, feedback: string | undefined, journey: string | undefined): string {
+function describeStatus(result: Recovery | null, feedback: string | undefined): string {
   if (result === null) return "Checking your design…";
   const found = `${result.found}.`;
   const next = result.holds ? "Your design handles this." : "Fix it on the canvas.";
-  // A failure can require more than the scope did.
-  const requirement = result.holds === false && journey && `From now on, ${journey} must survive this.`;
-  return joinNonEmpty([found !== feedback && found, requirement, next], " ");
+  return joinNonEmpty([found !== feedback && found, next], " ");
 }

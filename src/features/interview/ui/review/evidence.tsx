@@ -4,7 +4,7 @@ import { isDeepDive, isOptional, type ReviewItem } from "#src/features/interview
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { CheckList } from "../condition-results.tsx";
 import { CorrectionButton } from "../design-step/correction-button.tsx";
-import { RateAnswer } from "../scoring/rate-answer.tsx";
+import { RateAnswer, RateItem } from "../scoring/rate-answer.tsx";
 import { ItemDetails } from "./item-details.tsx";
 import styles from "./review-page.module.css";
 
@@ -22,8 +22,11 @@ function describeAside(item: ReviewItem, { uncredited }: Area): string {
 }
 
 export function Evidence({ summary, isReplay, onShow }: EvidenceProps): ReactNode {
-  const toRow = (item: ReviewItem, area: Area): ReviewItem & { aside: string } =>
-    isReplay ? { ...item, aside: item.when } : { ...item, supposed: [], aside: describeAside(item, area) };
+  const toRow = (item: ReviewItem, area: Area): ReviewItem & { aside: string; isUncredited: boolean } => ({
+    ...item,
+    isUncredited: area.uncredited.includes(item),
+    ...(isReplay ? { aside: item.when } : { supposed: [], aside: describeAside(item, area) }),
+  });
   const areas = summary.areas.filter(({ items }) => items.length > 0);
   return areas.map((area) => (
     <details
@@ -41,6 +44,7 @@ export function Evidence({ summary, isReplay, onShow }: EvidenceProps): ReactNod
             <ItemDetails {...item} />
             {item.kind === "condition" && <CorrectionButton roles={summary.roles} check={item} />}
             {item.asked && <RateAnswer question={item.asked} />}
+            {item.kind === "number" && <RateItem id={item.id} title={item.title} />}
           </>
         )}
       </CheckList>

@@ -44,6 +44,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   );
   const exported: Recording = { ...(includesPrivate ? recording : removePrivateEvents(recording)), people };
   const title = exportTitle(exported);
+  const reference = recording.question.reference === undefined ? "" : "the reference, ";
   const isAnalyzed = analysis?.progress === 1;
 
   async function exportReport(exporter: (typeof reportExporters)[string]): Promise<void> {
@@ -95,7 +96,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
             {isExporting
               ? "Rendering diagrams…"
               : isAnalyzed
-                ? "Includes the results, next steps, the reference, the conversation, and the design after each phase."
+                ? `Includes the results, next steps, ${reference}the conversation, and the design after each phase.`
                 : (failure ?? "Evaluating the design…")}
           </p>
           {Object.entries(reportExporters).map(([label, exporter]) => (

@@ -9,7 +9,7 @@ import type { InterviewSummary } from "#src/features/interview/model/rubric/summ
 import { useLog } from "../interview-context.ts";
 import styles from "./results-card.module.css";
 
-export function ResultsCard({ areas, basis, givenLevels }: InterviewSummary): ReactElement {
+export function ResultsCard({ areas, partialAreas, basis, givenLevels }: InterviewSummary): ReactElement {
   const { by } = useLog();
   const others = givenLevels.filter((given) => given.by !== by);
   return (
@@ -17,7 +17,7 @@ export function ResultsCard({ areas, basis, givenLevels }: InterviewSummary): Re
       <h2>Results</h2>
       <ul aria-live="polite">
         {areas.map((area) => (
-          <AreaResult key={area.id} {...area} />
+          <AreaResult key={area.id} area={area} isPartial={partialAreas.includes(area.id)} />
         ))}
       </ul>
       <p>{basis}</p>
@@ -29,15 +29,16 @@ export function ResultsCard({ areas, basis, givenLevels }: InterviewSummary): Re
   );
 }
 
-function AreaResult(area: Area): ReactElement {
+function AreaResult({ area, isPartial }: { readonly area: Area; readonly isPartial: boolean }): ReactElement {
   const { id, met, total, isSkipped, unassessed } = area;
   const isMeasured = !isSkipped && total > 0;
   return (
     <li data-measured={isMeasured}>
       <h3>{areaTitles[id]}</h3> <strong>{formatScore(area)}</strong>
       <span className={styles["bar"]}>
-        {isMeasured && met > 0 && <i style={{ width: `${(100 * met) / total}%` }} />}
+        {isMeasured && !isPartial && met > 0 && <i style={{ width: `${(100 * met) / total}%` }} />}
       </span>
+      {isPartial && <small> Partial: some checks are hidden</small>}
       {isMeasured && unassessed > 0 && <small> {unassessed} not assessed</small>}
     </li>
   );
@@ -60,7 +61,7 @@ function LevelChoice({ given }: { readonly given: GivenLevel | undefined }): Rea
         options={levelOptions}
         onChange={(level) => log.add(levelEvent(level === "none" ? null : level))}
       />
-      <small>The candidate sees it if you send them an export.</small>
+      <small>The candidate sees it once you share the full question or send an export.</small>
     </div>
   );
 }

@@ -33,7 +33,7 @@ export function RoomBanner({ remote }: { readonly remote: RemoteInterview }) {
     return wrap(<RoomStillOpenBanner remote={remote} status={status} />);
   if (isOver && membership.role === "candidate" && !membership.isHandedOver)
     return wrap(
-      <Banner>The interviewer hasn't shared the question's conditions, so this review doesn't evaluate them.</Banner>,
+      <Banner>These results are partial, because the interviewer hasn't shared all of the question's checks.</Banner>,
     );
   if (isOver || (room !== null && !isDisconnected)) return null;
   if (room === null || isJoining || membership.token === "") return wrap(<Banner>{status}</Banner>);
@@ -62,8 +62,8 @@ function RoomStillOpenBanner({ remote, status }: { readonly remote: RemoteInterv
     <Banner actions={actions}>
       The room is still open. {status}{" "}
       {isHandedOver
-        ? "The candidate has the full question."
-        : "The candidate's review doesn't include the question's conditions, your ratings, or the level."}
+        ? "The candidate has the full question, and sees your ratings and level as you change them."
+        : "Sharing also shows the candidate all checks, your ratings, and your level."}
     </Banner>
   );
 }

@@ -11,15 +11,19 @@ const ratings = [
 ];
 
 /** Lets an interviewer rate an answer that they read or heard. The rating replaces any computed result. */
-export function RateAnswer({ question }: { readonly question: FollowUpQuestion }): ReactElement | null {
+export function RateItem({ id, title }: { readonly id: string; readonly title: string }): ReactElement | null {
   const { log, recording } = useInterview();
   if (log.by === candidate) return null;
   return (
     <SegmentedControl
-      label={`Rate the answer to: ${question.text}`}
-      value={String(findRating(recording, question)?.isMet)}
+      label={`Rate the answer to: ${title}`}
+      value={String(findRating(recording, id)?.isMet)}
       options={ratings}
-      onChange={(value) => log.add({ type: "checked", item: questionItemId(question), isMet: value === "true" })}
+      onChange={(value) => log.add({ type: "checked", item: id, isMet: value === "true" })}
     />
   );
+}
+
+export function RateAnswer({ question }: { readonly question: FollowUpQuestion }): ReactElement {
+  return <RateItem id={questionItemId(question)} title={question.text} />;
 }

@@ -17,6 +17,7 @@ export function PhaseRow({ canChangePhase }: { readonly canChangePhase: boolean 
   const { round, nowMs, recording } = useStore(log.store);
   const leftMs = recording.minutes * minuteMs - nowMs;
   const time = round.isPaused ? "Paused" : `${leftMs < 0 ? "+" : ""}${formatClockTime(Math.abs(leftMs))}`;
+  const lockedNote = canChangePhase ? "" : ". Only the interviewer can change the phase.";
   return (
     <>
       <span className={styles["level"]}>{capitalize(recording.level)}</span>
@@ -28,7 +29,7 @@ export function PhaseRow({ canChangePhase }: { readonly canChangePhase: boolean 
                 type="button"
                 aria-current={phase === round.phase ? "step" : undefined}
                 disabled={!canChangePhase}
-                title={`About ${plannedMinutes(phase, recording.minutes)} minutes`}
+                title={`About ${plannedMinutes(phase, recording.minutes)} minutes${lockedNote}`}
                 onClick={() => changePhase(session, log, phase)}
               >
                 {phaseTitles[phase]}
