@@ -200,7 +200,7 @@ describe("compareDesigns metrics", () => {
     expect(compare(emptyDesign(), urlShortener).headline.summary).toBe("All components are new");
     const [replicas, shards] = [template("primary-replicas"), template("sharded-database")];
     expect(compare(replicas, shards).headline.summary).toMatch(
-      /^The new version (raises max throughput to 27,900|handles [\d,]+)\sreq\/s, for \$.* more a month$/,
+      /^The new version (raises max throughput to 27,900|handles [\d,]+)\sreq\/s, for \$.* more per month$/,
     );
   });
 });
@@ -236,7 +236,7 @@ test("gives the price of a change that rounding hides in a large bill", () => {
   const withAdmins = (count: number) =>
     sketchFrom(`users 9/s -> api x900 on m7g.4xlarge; staff 9/s -> admin app x${count} on m7g.large`);
   // An m7g.large costs $0.0816 an hour, or $60 a month.
-  expect(compare(withAdmins(1), withAdmins(2)).headline.summary).toContain("$60 more a month");
+  expect(compare(withAdmins(1), withAdmins(2)).headline.summary).toContain("$60 more per month");
 });
 
 test("the headline's cost names each changed component that has no price", () => {
@@ -244,7 +244,7 @@ test("the headline's cost names each changed component that has no price", () =>
   const [one, two] = [paying("stripe"), paying("stripe, adyen")];
   expect(compare(one, two).headline.summary).toMatch(/ \(Adyen not priced\)$/);
   expect(compare(two, one).headline.summary).toMatch(/ \(Adyen not priced\)$/);
-  expect(compare(one, paying("stripe, postgres")).headline.summary).toMatch(/more a month$/);
+  expect(compare(one, paying("stripe, postgres")).headline.summary).toMatch(/more per month$/);
 });
 
 test("a machine swap names the machine before the settings that follow from it", () => {

@@ -179,7 +179,7 @@ const isChanged = (metric: MetricComparison | undefined): metric is MetricCompar
 function formatCostSuffix(cost: MetricComparison | undefined, unpriced: readonly string[]): string {
   if (cost === undefined || cost.verdict === "unknown") return "";
   const exclusion = unpriced.length === 0 ? "" : ` (${formatNameList(unpriced, 2)} not priced)`;
-  return cost.verdict === "same" ? `, at the same cost${exclusion}` : `, for ${cost.difference} a month${exclusion}`;
+  return cost.verdict === "same" ? `, at the same cost${exclusion}` : `, for ${cost.difference} per month${exclusion}`;
 }
 
 /** Names the added, removed, and reconfigured components that have no price, so the difference in cost omits them. */

@@ -86,7 +86,7 @@ proposal "Add cache" { api -> redis }`;
 test("leads with the load that a proposal handles, and shows no latency for an overload", () => {
   const comparison = compare(sketchFrom(overloaded));
   const { headline, risks } = required(comparison.options[0], "option");
-  expect(headline.summary).toMatch(/^Add cache handles 4,000\sreq\/s, for \$[\d,]+ (more|less) a month$/);
+  expect(headline.summary).toMatch(/^Add cache handles 4,000\sreq\/s, for \$[\d,]+ (more|less) per month$/);
   expect(headline.detail).toMatch(/^The current design reaches 2,000\sreq\/s\.$/);
   expect(cellsOf(comparison, "p99 latency")).toMatchObject([{ text: "Overloaded", status: "bad" }, { status: "good" }]);
   expect(risks?.resolved.map(({ title }) => title)).toContain("Orders Postgres is overloaded");
