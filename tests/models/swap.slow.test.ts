@@ -208,7 +208,8 @@ test.each(["", ": batch 500", ": batch 500, 3 KB"])("keeps the data size of a ti
   const design = shop(`orders timescaledb${options}`);
   const bytesOf = (each: Design) => solve(each).report().data.growth.stores[0]?.bytesAtHorizon;
   expect(bytesOf(design)).toBeGreaterThan(0);
-  expect(bytesOf(swap(design, "clickhouse"))).toBe(bytesOf(design));
+  // The three ClickHouse nodes store two copies.
+  expect(bytesOf(swap(design, "clickhouse"))).toBe(2 * Number(bytesOf(design)));
 });
 
 test("claims no cost change if only one product has a data size", () => {
