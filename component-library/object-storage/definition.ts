@@ -36,7 +36,11 @@ export const settings = v.intersect([
         "2026-12",
       ),
       latency: published("Amazon S3 has a time to first byte of 100 to 200 ms.", "vendor", "2026-12"),
-      failure: published("The Amazon S3 SLA is 99.9% (2019 list), which allows a one-hour outage every 999 h. Fewer are expected.", "vendor", "2019"),
+      failure: published(
+        "The Amazon S3 SLA is 99.9% (2019 list), which allows a one-hour outage every 999 h. Fewer are expected.",
+        "vendor",
+        "2019",
+      ),
     },
   }),
   v.object({

@@ -15,7 +15,7 @@ export const invalidKind: KindFolder = {
     role: "router",
     summary: "no sentence",
     keywords: [],
-  tags: [],
+    tags: [],
     version: 1,
     isContainer: false,
     balancesTargets: false,
