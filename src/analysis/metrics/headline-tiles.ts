@@ -14,7 +14,7 @@ import {
   formatPercent,
   UNIT_SPACE,
 } from "#src/core/util/format.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
+import { formatLimit, roundRateDown } from "#src/core/util/format-limit.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costsByElement, formatBudgetStatus, formatSubstitutes, mainExclusion } from "./cost-text.ts";
@@ -27,6 +27,7 @@ import {
   maxLoadOf,
   noLoadMeetsSlo,
   peakRateOf,
+  throughputDigits,
   unlimitedUpTo,
 } from "./headline-metrics.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
@@ -127,8 +128,9 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   const { coverage, failing, overloaded, unread } = report.verdict;
   if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   const ratio = maxLoad / load;
+  const shownRatio = roundRateDown(rate, throughputDigits(report, rate)) / (load * peakRateOf(report));
   // The epsilon keeps floating-point error from rounding 45% down to 44%.
-  const percent = Math.floor((ratio - 1) * 100 + 1e-6);
+  const percent = Math.floor((shownRatio - 1) * 100 + 1e-6);
   if (ratio < 1) {
     return {
       ...tile,
