@@ -32,9 +32,12 @@ test("inserts 5,000 rows in 50 ms plus 5 µs per row", () => {
   expect(nodes.find(({ id }) => id === "clickhouse")?.residenceMs.mean).toBeCloseTo(75, 1);
 });
 
-test.each(["opensearch", "postgres: batch 100"])("writes every event to %s next to a cache lookup", (store) => {
+test.each([
+  ["opensearch", 2],
+  ["postgres: batch 100", 1],
+])("writes every event to %s next to a cache lookup, in %d copies", (store, copies) => {
   const { data } = reportOf(`agents writes 100/s -> api -> redis 99% hit rate; api ~> kafka; api -> ${store}`);
-  expect(data?.growth.stores[0]?.recordsPerDay).toBeCloseTo(100 * 86_400);
+  expect(data?.growth.stores[0]?.recordsPerDay).toBeCloseTo(copies * 100 * 86_400);
 });
 
 test.each([
