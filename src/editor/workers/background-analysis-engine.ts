@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type {
   BackgroundAnalysisEngine,
@@ -41,6 +42,8 @@ const maxIdleWorkers = 2;
 
 const rankOf = (job: Job): number => queuedTypes.indexOf(job.question.type);
 const isQueued = (job: Job): boolean => rankOf(job) >= 0;
+/** A worker reuses the design that it got under an ID, so the stripped design needs a stable ID of its own. */
+const strippedDesignOf = memoize(withoutImages);
 
 /**
  * Queues short analyses in one worker, which keeps its optimized code and caches across edits.
@@ -66,13 +69,14 @@ export function createBackgroundAnalysisEngine(
   }
 
   function run(job: Job): void {
-    const { design, question } = job;
+    const { question } = job;
+    // Only a comparison needs the proposals, and they can refer to the images.
+    const design = "ids" in question ? job.design : strippedDesignOf(job.design);
     const client = (isQueued(job) ? idle.shift() : idle.pop()) ?? createClient();
     const designId = getOrCreate(designIds, design, () => ++designCount);
     running.set(client, job);
     try {
-      // Only a comparison needs the proposals, and they can refer to the images.
-      client.post({ type: "study", design: "ids" in question ? design : withoutImages(design), designId, question });
+      client.post({ type: "study", design, designId, question });
     } catch (error) {
       fail(client, errorMessageOf(error));
     }
