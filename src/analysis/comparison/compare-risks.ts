@@ -1,6 +1,7 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { severities } from "#src/core/results/finding.ts";
+import { bySeverity, severities } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { diffFindings, type FindingChange, mergeDuplicateChanges } from "./finding-diff.ts";
 import type { ChangedRisk, EvaluatedOption, RiskChanges, RiskSummary } from "./option-comparison.ts";
 
@@ -41,7 +42,9 @@ function summarizeUnpaired(
   others: readonly FindingChange[],
 ): readonly RiskSummary[] {
   const unpaired = changes.filter((change) => counterpartOf(change, others) === undefined);
-  return mergeDuplicateChanges(unpaired).map(toSummary);
+  // The risk list folds a data risk into the overload that it causes. Here, it tells removing the cause from scaling.
+  const byGroup = groupBy(unpaired, ({ risk }) => "entity" in risk.evidence);
+  return [...byGroup.values()].flatMap(mergeDuplicateChanges).map(toSummary).sort(bySeverity);
 }
 
 function toSummary({ risk: { title, severity }, reason }: FindingChange): RiskSummary {

@@ -20,7 +20,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
-import { findById, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { findById, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -190,9 +190,18 @@ function findUnpricedChanges(before: SolvedVersion, after: SolvedVersion): reado
   }
   const isEdited = (id: string): boolean => !sameJson(configurationOf(before, id), configurationOf(after, id));
   const names = [after, before].flatMap(({ design, report }) =>
-    nodeNames(design, excludedComponents(report.cost).unpriced.filter(isEdited)),
+    nodeNames(design, componentsWithoutPrice(report).filter(isEdited)),
   );
   return unique(names);
+}
+
+/** Includes an idle component, such as a fallback provider. The total counts it as $0, but it isn't known to be free. */
+function componentsWithoutPrice({ cost }: AnalysisReport): readonly string[] {
+  const own = cost.lines.filter(({ of }) => of === "node");
+  const idle = [...groupBy(own, ({ id }) => id)]
+    .filter(([, lines]) => lines.every(({ quantity, price }) => quantity === 0 && price === null))
+    .map(([id]) => id);
+  return [...excludedComponents(cost).unpriced, ...idle];
 }
 
 /** Describes the largest change in latency, or else in availability, as the table shows it. */

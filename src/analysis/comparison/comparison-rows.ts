@@ -193,7 +193,10 @@ function journeyRows(columns: Columns, metric: JourneyMetric): readonly Comparis
   const worst = unique(ordered.flatMap(({ report }) => (report && selectedOrWorstRow(report, null, metric)?.id) ?? []));
   const ranked = unique([...worst, mostChangedJourney(reports, metric)]).filter((id) => id !== undefined);
   // An overload changes many journeys at once, so none of them stands out.
-  const primary = worst.length > 1 && reports.some(({ verdict }) => verdict.overloaded) ? worst : ranked;
+  const leading = worst.length > 1 && reports.some(({ verdict }) => verdict.overloaded) ? worst : ranked;
+  const optionReports = columns.slice(1).flatMap(({ report }) => report ?? []);
+  // The reader chooses between the options, so the journey that separates them stays in view.
+  const primary = [...leading, mostChangedJourney(optionReports, metric)];
   return unique([...ranked, ...comparedJourneyIds(reports)]).flatMap((id) => {
     const row = journeyRow(columns, id, metric);
     const readings = unique(row.cells.map(({ text, note }) => `${text} ${note}`));

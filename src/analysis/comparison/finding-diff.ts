@@ -132,11 +132,16 @@ const risksOfDesign = (risks: readonly Risk[]): readonly Risk[] =>
 
 /** A risk can move to another rule, or cross the threshold for comparison, while its entry in the risk list stays the same. */
 function isListedIn({ report }: EvaluatedState, risk: Risk): boolean {
-  if (openRisks(report.risks).some((other) => isRestatedBy(risk, other))) return true;
+  if (openRisks(report.risks).some((other) => isRestatedBy(risk, other) || isCoveredBy(risk, other))) return true;
   const alike = openRisks(report.risks).filter(
     ({ severity, waitsForReview }) => severity === risk.severity && waitsForReview === risk.waitsForReview,
   );
   return risksMissingFrom(alike, [risk]).length === 0;
+}
+
+/** An empty cache sends its origin the same traffic as a cache that's down. */
+function isCoveredBy(risk: Risk, other: Risk): boolean {
+  return risk.rule === "structure.cold-origin" && other.rule === "cache.down" && sameJson(risk.nodes, other.nodes);
 }
 
 const usesWholeBudget = ({ budgetShare }: Risk): boolean => budgetShare >= 1;

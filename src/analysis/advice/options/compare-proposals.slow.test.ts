@@ -19,6 +19,8 @@ import { required } from "#src/core/util/required.ts";
 import { type Result, valueOrNull } from "#src/core/util/result.ts";
 import { reviewedDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { applyLeadFix } from "../lead-fix.ts";
+import { leadFixes } from "../lead-fixes.ts";
 import { answerQuestion } from "../questions/answer-question.ts";
 import { compareProposals } from "./compare-proposals.ts";
 
@@ -203,4 +205,45 @@ test("names the peak, the overloaded components, and what every cost excludes", 
   const comparison = compare(sketchFrom(`${bookings}\nproposal "Grow" { admin api x3 }`), 2);
   expect(comparison.notes.join(" ")).toMatch(/The peak load is 2,050\sreq.*The costs exclude .*Stripe/);
   expect(cellsOf(comparison, "Overloaded components")[0]?.note).toContain("Bookings DB");
+});
+
+test("the headline names an added provider that has no price, even if it gets no traffic", () => {
+  const design = sketchFrom(`users 100/s -> api x2 -> stripe
+proposal "Fallback" { api -> backup (external api): fallback }`);
+  expect(compare(design).options[0]?.headline.summary).toMatch(/\(Backup not priced\)$/);
+});
+
+test("lists a resolved fan-out beside its overload, and no new risk for a cache that was already one", () => {
+  const design = sketchFrom(`users -> api x40 -> cache x2 80% hit rate (cache)
+api -> orders db: on miss of cache
+agents -> portal x9 -> orders db ~> indexer x4 -> search x9 (elasticsearch)
+orders db (4 shards, workload: heavy) holds Order by user_id
+cache holds Order
+search holds Order
+journey View: from users, reads Order by user_id 4000/s
+journey Buy: from users, writes Order 80/s
+journey Find: reads Order by email 1200/s { agents -> portal -> orders db }`);
+  const state = openAlone(design, 1);
+  const fix = required(
+    leadFixes(state).find(({ title }) => title.startsWith("Read from Search")),
+    "fix",
+  );
+  const proposed = finishEdit(design, unwrap(applyLeadFix(design, { fix, load: 1 })));
+  expect(openAlone(proposed, 1).report.risks.map(({ rule }) => rule)).toContain("structure.cold-origin");
+  const risks = compare(unwrap(saveProposal(design, { id: "a", name: "A", proposed }))).options[0]?.risks;
+  const resolved = risks?.resolved.map(({ title }) => title);
+  expect(resolved).toEqual(expect.arrayContaining(["Orders DB is overloaded", "Find asks every shard"]));
+  expect(JSON.stringify(risks?.added)).not.toContain("is empty");
+});
+
+test("never hides the journey that separates two proposals", () => {
+  const { rows } = compare(
+    sketchFrom(`a users 9/s -> a api x2 (service, 900ms latency)
+b users 9/s -> b api x2 (service, 200ms latency)
+c users 9/s -> c api x2 (service, 40ms latency)
+proposal "One" { b api (5ms latency)\nc api (30ms latency) }
+proposal "Two" { b api (5ms latency)\nc api (15ms latency) }`),
+  );
+  const latencies = rows.filter(({ label }) => label === "p99 latency");
+  expect(latencies.map(({ isSecondary }) => isSecondary)).toEqual([false, false, false]);
 });
