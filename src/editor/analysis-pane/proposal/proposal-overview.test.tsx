@@ -3,6 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { proposalQuery } from "#src/editor/shared/comparison/comparison-query.ts";
 import { showQuestion } from "#src/editor/ui-store/open-question.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { expectText, fill, find } from "#tests/support/dom/user.ts";
@@ -71,6 +72,7 @@ test("keeping or applying a fix at a higher load leaves the proposal's traffic a
   const rates = () => [...session.getDesign().journeys.values()].map(({ ratePerSecond }) => ratePerSecond);
   act(() => session.setLoad(3));
   const fixes = await find("list", "Fixes");
+  expect(fixes).toHaveTextContent(/Apply also sets the peak load to 3,000\sreq\/s\./);
   const { nodes } = session.getStored();
   await userEvent.click(within(fixes).getAllByRole("button", { name: /^Keep as proposal: / })[0] ?? fixes);
   expect(session.getState()).toMatchObject({ load: 3, proposalId: expect.any(String) });
@@ -80,6 +82,7 @@ test("keeping or applying a fix at a higher load leaves the proposal's traffic a
   act(() => session.setLoad(50));
   const kept = session.getDesign();
   const [apply] = within(await find("list", "Fixes")).getAllByRole("button", { name: /^Apply: / });
+  expect(apply).not.toHaveAccessibleDescription(/peak load/);
   await userEvent.click(apply ?? fixes);
   expect(session.getDesign().nodes).not.toEqual(kept.nodes);
   expect([session.getState().load, ...rates()]).toEqual([50, 1000]);
@@ -119,4 +122,13 @@ test("the cost tile has the table's digits, and accepting names what another pro
   await waitFor(() => expect(screen.getByLabelText("Key metrics")).toHaveTextContent(cost));
   await press("Accept proposal");
   expect(session.getState().notice?.text).toMatch(/“More” now includes its changes\. Check API,/);
+});
+
+test("compares a proposal in a worker that has just analyzed the current design", async () => {
+  const design = sketchFrom(`${shop}\nproposal "Grow" { api x9 }`);
+  const { session } = await renderEditor(design, { analyses: ["fixes", "comparison"] });
+  act(() => session.setLoad(3));
+  await find("list", "Fixes");
+  act(() => session.startBackgroundAnalysis(proposalQuery("comparison", session.getState(), ["grow"])));
+  await waitFor(() => expect(session.getState().comparison.result?.value.options).toMatchObject([{ id: "grow" }]));
 });

@@ -1,6 +1,8 @@
 import { type MouseEvent, useId, useRef } from "react";
 import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
+import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { useIsReadOnly, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -52,12 +54,14 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const textId = useId();
+  // A proposal is compared with the current design under the same traffic, so it doesn't keep the slider's load.
+  const load = useSession((state) => (state.proposalId === null ? state.load : 1));
+  const peakRate = useSession(({ headline }) => (headline === null ? 0 : peakRateOf(headline)));
+  const canApply = !isReadOnly && fix.edits.length > 0;
   function apply({ currentTarget }: MouseEvent): void {
-    const { load: sliderLoad, proposalId } = session.getState();
-    // A proposal is compared with the current design under the same traffic, so it doesn't keep the slider's load.
-    const load = proposalId === null ? sliderLoad : 1;
+    const label = load === 1 ? fix.title : `${fix.title}, and keep the load`;
     const pane = currentTarget.parentElement?.closest<HTMLElement>("[tabindex]");
-    if (!session.runOrNotify(fix.title, applyLeadFix, { fix, load })) return;
+    if (!session.runOrNotify(label, applyLeadFix, { fix, load })) return;
     if (load !== 1) session.setLoad(1);
     const text = `Applied: ${fix.title}.${load === 1 ? "" : " Kept the new load."}`;
     session.notify("info", text, { label: "Undo", run: session.undo });
@@ -90,10 +94,11 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
         <div id={textId}>
           <p>{isolateRtl(describeLeadFix(fix))}</p>
           {fix.note === "" ? null : <p>{isolateRtl(fix.note)}</p>}
+          {canApply && load !== 1 && <p>Apply also sets the peak load to {formatRateOf(load * peakRate)}.</p>}
           <p hidden>{fix.tradeOff}</p>
         </div>
       </div>
-      {isReadOnly || fix.edits.length === 0 ? null : (
+      {canApply && (
         <span className={styles["actions"]}>
           <KeepButton title={fix.title} onClick={() => keepEdit(session, fix.title, applyLeadFix, { fix, load: 1 })} />
           {action}
