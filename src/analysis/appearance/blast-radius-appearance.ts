@@ -1,6 +1,6 @@
 import { utilizationState } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { formatCount, formatUtilization } from "#src/core/util/format.ts";
+import { formatCount, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { type CardAppearance, downAppearance, noMetrics, withCaption, withUtilization } from "./card-appearance.ts";
 
 export const isMarkedDown = (mark: AnswerMark | undefined): boolean => mark?.label === "Down";
@@ -11,7 +11,8 @@ const roleIcons = { cause: "Overloaded", affected: "Degraded", changed: "Changed
 /** Returns a card as a what-if answer marks it. Only a role colors the card, so that it matches the legend. */
 export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): CardAppearance {
   if (isMarkedDown(mark)) return withCaption(downAppearance(card), "Down");
-  const { role, label, scaledTo } = mark;
+  const { role, label, scaledTo, ratePerSecond } = mark;
+  if (ratePerSecond !== undefined) return withCaption(card, formatRateOf(ratePerSecond));
   // A blocked component only waits, so its utilization would point to the wrong fix.
   const utilization = label === "Blocked" ? null : mark.utilization;
   const sized = scaledTo === undefined ? card : withCaption(card, `Scales to ${formatCount(scaledTo)}`);

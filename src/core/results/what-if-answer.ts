@@ -59,6 +59,8 @@ export interface AnswerMark {
   readonly isFlow?: true;
   /** The instance count that `utilization` is for, if the component scales out. */
   readonly scaledTo?: number;
+  /** A client's peak rate, if the question changes it. */
+  readonly ratePerSecond?: number;
 }
 
 export interface AnswerFix {

@@ -207,3 +207,18 @@ test("a scheduled job is the slowest journey only if it misses its SLO", () => {
   expect(metrics?.today.p99Ms).toBeLessThan(1000);
   expect(planWith(100).metrics?.today.p99Ms).toBeGreaterThan(5000);
 });
+
+test("a growth answer prices its end state with disks, and marks counts and rates at the target load", () => {
+  const plan = planOf(sketchFrom("users reads 180/s writes 20/s -> app -> redis, postgres"));
+  const { drafts, monthlyCost } = plan.steps.at(-1) ?? expect.unreachable();
+  const slide = (design: Design) => unwrap(variantOrProblems({ design: sizedFor(design, 100), catalog }, {}, 100));
+  const [end, priced] = drafts ? [slide(drafts.end), slide(drafts.priced)] : expect.unreachable();
+  expect(priced.cost().monthlyTotal).toBeCloseTo(Number(monthlyCost), 2);
+  expect(end.cost().monthlyTotal).toBeLessThan(Number(monthlyCost));
+
+  const marks = Object.fromEntries(growthAnswer(plan).marks.map((mark) => [mark.node, mark]));
+  expect(marks["users"]?.ratePerSecond).toBeCloseTo(20_000);
+  expect(marks["app"]?.scaledTo).toBe(priced.loads().find(({ id }) => id === "app")?.instances);
+  expect(marks["app"]?.scaledTo).toBeGreaterThan(2);
+  expect(marks["redis"]).toMatchObject({ role: "affected", label: "No redundancy" });
+});

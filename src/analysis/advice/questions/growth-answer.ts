@@ -1,11 +1,13 @@
 import { catalog } from "#library/catalog.ts";
 import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
+import { journeyPeakRate } from "#src/analysis/compile/peak-rates.ts";
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
 import { describeScalingPlan, describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
 import type { PlanMetrics, ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
+import { isOverloaded, isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
 import type { AnswerMark, AnswerRow, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -32,7 +34,7 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
     result: `${summary}${caveat === "" ? "." : ","}`,
     reason: caveat,
     rows: metrics ? rowsOf(metrics) : [],
-    marks: marksOf(plan),
+    marks: [...marksOf(plan), ...clientMarksOf(plan)],
     fixes: [],
     lists: [{ title: "Steps", items: [...items, ...(stop ? [{ text: `${stop.title}. ${stop.reason}` }] : [])] }],
     notes: plan.notes.map(({ title, text }) => `${title}: ${text}`),
@@ -60,27 +62,44 @@ function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"
 /** Marks each component that needs more than instances with the load of its first change. */
 function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
   const moves = steps.flatMap(({ change }) => change.moves);
+  const loadOf = (row: NodeLoad): Pick<AnswerMark, "node" | "utilization" | "scaledTo"> => {
+    const { id, demandUtilization, instances } = row;
+    const hasScaled = instances != null && instances !== itemById(metrics?.today.nodes ?? [], id)?.instances;
+    return { node: id, utilization: demandUtilization, ...(hasScaled && { scaledTo: instances }) };
+  };
   return (metrics?.unchanged.nodes ?? []).map((row): AnswerMark => {
     const { id: node, demandUtilization: utilization } = row;
-    const mark = { node, utilization };
+    const mark = loadOf(row);
     if (stop !== null && "node" in stop.bottleneck && stop.bottleneck.node === node)
       return { ...mark, role: "cause", label: `Limit at ${formatMultiple(stop.load)}` };
-    const load = moves.find((move) => move.node === node)?.neededAtLoad;
+    const ownMoves = moves.filter((move) => move.node === node);
+    const load = ownMoves.find(({ type }) => type !== "redundancy")?.neededAtLoad;
     if (load !== undefined)
       return { ...mark, role: "cause", label: load > 1 ? `Act before ${formatMultiple(load)}` : "Change now" };
     const drawn = steps.at(-1)?.design.nodes.get(node);
     const kind = catalog.get(drawn?.kind ?? "");
-    if (!isOverloaded(row) && !isThrottled(row))
-      return { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
+    if (!isOverloaded(row) && !isThrottled(row)) {
+      return ownMoves.length > 0
+        ? { ...mark, role: "affected", label: "No redundancy" }
+        : { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
+    }
     if (kind?.role === "external") return { ...mark, role: "affected", label: "Confirm limit" };
     const isResized = steps.some(({ sizes }) => sizes.some((size) => size.node === node));
+    const planned = itemById(metrics?.planned.nodes ?? [], node);
     return (drawn && kind && isAutoSized(drawn, kind)) || (!isResized && stop === null)
-      ? {
-          node,
-          utilization: itemById(metrics?.planned.nodes ?? [], node)?.demandUtilization ?? null,
-          role: null,
-          label: "Auto-sized",
-        }
+      ? { ...(planned ? loadOf(planned) : { node, utilization: null }), role: null, label: "Auto-sized" }
       : { ...mark, role: "affected", label: "Scale out" };
+  });
+}
+
+/** Marks each client that sends a set rate with its rate at the plan's load. */
+function clientMarksOf({ steps, metrics, load }: ScalingPlan): readonly AnswerMark[] {
+  const design = steps.at(-1)?.design;
+  if (design === undefined || metrics === undefined) return [];
+  return [...groupBy([...design.journeys.values()], ({ source }) => source)].flatMap(([node, journeys]) => {
+    const hasRates = journeys.every(({ ratePerSecond }) => ratePerSecond !== undefined);
+    if (!hasRates || itemById(metrics.unchanged.nodes, node) !== undefined) return [];
+    const ratePerSecond = load * sumBy(journeys, (journey) => journeyPeakRate(design, journey));
+    return { node, role: null, label: formatRateOf(ratePerSecond), utilization: null, ratePerSecond };
   });
 }

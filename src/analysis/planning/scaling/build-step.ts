@@ -2,6 +2,7 @@ import { hasRequests } from "#src/analysis/compile/results/journey-latencies.ts"
 import { withoutScheduledJobs } from "#src/analysis/metrics/worst-journey.ts";
 import { isGradual, type Need, type Remedy } from "#src/analysis/remedies/remedy.ts";
 import { firstRemedy, ruledOutFor } from "#src/analysis/remedies/remedy-catalog.ts";
+import { withDisks } from "#src/analysis/remedies/stored-data.ts";
 import type { Trial } from "#src/analysis/remedies/usages.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isScheduledJourney } from "#src/core/design/queries.ts";
@@ -113,7 +114,7 @@ export function* buildStep(sizer: Sizer, { today, now, fits, steps }: History, i
     runnerUp,
     ruledOut: lead?.need?.resource === "capacity" ? ruledOutFor(lead.context, lead.need.node) : [],
     design: withChosenSizes(finalDesign, today, fit.trial),
-    drafts: { start: designWith(upFront), end: finalDesign },
+    drafts: { start: designWith(upFront), end: finalDesign, priced: withDisks(finalDesign, fit.trial) },
   };
 }
 

@@ -69,8 +69,11 @@ export interface ScalingStep {
   readonly ruledOut: readonly RuledOutRemedy[];
   /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
   readonly design: Design;
-  /** The designs whose auto counts follow the load: before any other count grows, and at `toLoad`. A notice has none. */
-  readonly drafts?: Readonly<Record<"start" | "end", Design>>;
+  /**
+   * The designs whose auto counts follow the load: before any other count grows, at `toLoad`, and at `toLoad` with the
+   * disks that `monthlyCost` includes. A notice has none.
+   */
+  readonly drafts?: Readonly<Record<"start" | "end" | "priced", Design>>;
 }
 
 interface ScalingChange {

@@ -94,7 +94,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
     if (step === undefined || sizing !== null || (preview?.load === load && preview.stepIndex === stepIndex)) return;
     if (load >= step.toLoad) {
       // The step's own design has its auto counts as minimums, which would stay at a lower load.
-      show(view, stepIndex, load, { ...step, design: step.drafts?.end ?? step.design, load: step.toLoad });
+      show(view, stepIndex, load, { ...step, design: step.drafts?.priced ?? step.design, load: step.toLoad });
       return;
     }
     session.startBackgroundAnalysis({ type: "sizedStep", plan: view.plan, load });
