@@ -236,3 +236,26 @@ it.each(realisticDesigns.filter(({ id }) => id === "food"))(
     expect(titlesOf(pooled)).toEqual(titles);
   },
 );
+
+const risksOf = (text: string, id: string) => reportOf(sketchFrom(text)).risks.filter(({ rule }) => rule === id);
+
+it("doesn't suggest removing a cache that is a reader's only source", () => {
+  const feeds = "readers reads 40/s p99 < 400ms -> feed api -> feed cache";
+  const fanOut = "authors writes 2/s -> fanout service -> feed cache, postgres";
+  const rule = "structure.unneeded-component";
+  expect(risksOf(`${feeds}; ${fanOut}`, rule)).toEqual([]);
+  expect(risksOf(`${feeds}, postgres; ${fanOut}`, rule)).toMatchObject([
+    { prevention: expect.stringMatching(/^Remove it until Postgre/) },
+  ]);
+});
+
+it("names the queue that can fail after a charge", () => {
+  const [risk] = risksOf("users writes 9/s -> api -> postgres, stripe, sqs; sqs -> worker", "structure.partial-write");
+  expect(risk?.impact).toMatch(/^No transaction spans Stripe, PostgreSQL, and .*SQS\./);
+});
+
+it("says that the downtime of a sharded database counts any shard", () => {
+  expect(JSON.stringify(entriesOf("users writes 90/s -> api -> postgres (3 shards)"))).toMatch(
+    /at least one shard down about 6.h a year/,
+  );
+});

@@ -26,6 +26,10 @@ function commonCalls(node: NodeFacts, { journey, perSecond }: NodeFacts["visits"
   return node.callees.filter((call) => ids.has(call.id) && isCommon(call));
 }
 
+/** A request doesn't wait for a message's consumer, but it fails if the broker doesn't accept the message. */
+const isAwaitedPublish = ({ to, callerWaits, optional, condition }: CallFacts): boolean =>
+  to.role === "broker" && callerWaits && !optional && condition !== "fallback";
+
 /** With fewer services, one is usually only a lookup or a check. */
 const minServices = 3;
 
@@ -54,12 +58,15 @@ export const partialWrite = hazardRule({
       const isCharged = charge?.to.visits.some(({ journey }) => journey === visit.journey) === true;
       const others = isCharged && stores.length > 0 ? stores : [...services, ...stores];
       if ((isCharged ? others.length === 0 : services.length < minServices) || isCoordinated(node)) continue;
+      const spanned = isCharged
+        ? [charge, ...others, ...node.calleesFor(visit.journey.id).filter(isAwaitedPublish)]
+        : others;
       return {
         budgetImpact: fails(hangMinutesPerYear, writersOf(node)),
         isConfigured: isCharged,
         title: `${node.name} can ${isCharged ? "charge a customer and then fail" : "fail halfway through a write"}`,
-        evidence: { writesPerSecond: visit.writesPerSecond, steps: others.length + Number(isCharged) },
-        impact: `No transaction spans ${namesOf(isCharged ? [charge, ...others] : others)}. The request waits for each one and fails if any fails, but nothing undoes the steps that succeeded.`,
+        evidence: { writesPerSecond: visit.writesPerSecond, steps: spanned.length },
+        impact: `No transaction spans ${namesOf(spanned)}. The request waits for each one and fails if any fails, but nothing undoes the steps that succeeded.`,
         detection: "Reconciliation finds a record in one system that the others lack.",
         response: "Complete or reverse the unfinished requests.",
         prevention:

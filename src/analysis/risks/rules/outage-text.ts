@@ -97,7 +97,7 @@ export function describeSinglePoint(
   let impact = `${expected}, plus any maintenance.`;
   if (node && isManaged(node)) impact = `${expected}. ${describeSla(node)}`;
   else if (node && node.metrics.partitions > 1)
-    impact = `Its ${formatCount(node.metrics.partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. A shard is down for ${down} per year.`;
+    impact = `Its ${formatCount(node.metrics.partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. At least one shard is down for ${down} per year.`;
   // A shard's outage stops the journey for everyone whose data it has.
   const shards = node?.role === "cache" ? 1 : (node?.metrics.partitions ?? 1);
   return {

@@ -102,13 +102,15 @@ function missingRedundancyOf({ resolved, design, report }: StructureContext, id:
   const hasSla = component && isManaged(component);
   const cause = missingSpareOf(component);
   const downtimeMinutesPerYear = downtimeMinutes(itemById(report.nodes, id)?.availability ?? 1);
+  const unit = hasSla ? "component" : partitions > 1 ? "shard" : units > 1 ? "instance" : "component";
+  const subject = unit === "shard" ? "at least one shard " : "";
   return {
-    unit: hasSla ? "component" : partitions > 1 ? "shard" : units > 1 ? "instance" : "component",
+    unit,
     journeys: [],
     overloaded: [],
     downtimeMinutesPerYear,
     ...(isProviderRun(resolved, id) && { isManaged: true }),
-    summary: `${cause}, down about ${formatDowntime(downtimeMinutesPerYear)} a year`,
+    summary: `${cause}, ${subject}down about ${formatDowntime(downtimeMinutesPerYear)} a year`,
   };
 }
 

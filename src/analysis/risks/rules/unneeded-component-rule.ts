@@ -1,7 +1,13 @@
 import { callsOnMiss } from "#src/core/component-api/rules/cache/cache-helpers.ts";
 import { type KindRule, solveWhatIf } from "#src/core/component-api/rules/failure-rule.ts";
-import { findTightestSlo, isMet, latencySlosOf } from "#src/core/component-api/rules/node-queries.ts";
-import type { ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { findTightestSlo, isMet, latencySlosOf, lookupsOf } from "#src/core/component-api/rules/node-queries.ts";
+import type {
+  CallFacts,
+  ChangedDesign,
+  DesignFacts,
+  JourneyFacts,
+  NodeFacts,
+} from "#src/core/component-api/rules/rule-facts.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
@@ -100,7 +106,7 @@ function isUnneededCache(node: NodeFacts, growth: number): boolean {
   const calls = callsOnMiss(node);
   if (!applicationCacheKinds.has(node.kind) || cache === undefined || cache.readsPerSecond === 0 || calls.length === 0)
     return false;
-  if (cache.unstoredWrites !== null) return false;
+  if (cache.unstoredWrites !== null || isOnlySource(node, calls)) return false;
   const hitsPerMiss = cache.hitRatio / (1 - cache.hitRatio);
   return calls.every(({ to, callsPerSecond }) => {
     const isPaidByUse = to.settings["billing"] === "requests" || to.role === "external" || to.kind === "object-storage";
@@ -108,6 +114,12 @@ function isUnneededCache(node: NodeFacts, growth: number): boolean {
     const after = demandUtilization + (callsPerSecond * hitsPerMiss) / (capacityPerSecond ?? Number.POSITIVE_INFINITY);
     return !isPaidByUse && !(after * growth > maxUtilizationAfterRemoval);
   });
+}
+
+/** Whether some reader has nowhere else to get the data. */
+function isOnlySource(cache: NodeFacts, missCalls: readonly CallFacts[]): boolean {
+  const hasOrigin = (reader: NodeFacts): boolean => missCalls.some(({ from }) => from === reader || from === cache);
+  return lookupsOf(cache).some(({ from }) => from.readsPerSecond > 0 && !hasOrigin(from));
 }
 
 /** Whether an availability SLO depends on the cache serving hits while its origin is down. */
@@ -127,12 +139,12 @@ function failsMore({ id, outcome }: JourneyFacts, without: ChangedDesign): boole
   return after === null || sharesOf(after.outcome).ok < sharesOf(outcome).ok - 1e-6;
 }
 
-/** Returns the busiest component whose load rises after the removal, or the first callee if there is none. */
+/** Returns the busiest component whose load rises after the removal, or its origin if there is none. */
 function findBusiestAfterRemoval(node: NodeFacts, { nodes }: DesignFacts, without: ChangedDesign) {
   const utilizationOf = ({ id }: NodeFacts): number => without.node(id)?.demandUtilization ?? 0;
   const loaded = nodes.filter(
     (other) => utilizationOf(other) > other.metrics.demandUtilization + minUtilizationIncrease,
   );
-  const busiest = maxBy([node.callees[0]?.to ?? node, ...loaded], utilizationOf) ?? node;
+  const busiest = maxBy([(node.callees[0] ?? callsOnMiss(node)[0])?.to ?? node, ...loaded], utilizationOf) ?? node;
   return { node: busiest, utilization: utilizationOf(busiest) };
 }
