@@ -55,7 +55,7 @@ export function doubledCostTile(design: Design, { cost }: AnalysisReport): Metri
   const caveat = names ? ` That excludes resizing ${names}, which can't scale out.` : "";
   const catchesUp = catchUpMonthlyCost > 0;
   const scope = catchesUp
-    ? "usage and instances, including those that the overload already needs"
+    ? "usage and instances, including those that today's load already needs"
     : "usage and instances";
   return {
     label,
@@ -64,7 +64,7 @@ export function doubledCostTile(design: Design, { cost }: AnalysisReport): Metri
     ...(names && { exclusion: `Excludes resizing ${names}` }),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: catchesUp ? "Includes fixing the overload" : "On top of the monthly cost",
+    detail: catchesUp ? "Includes instances needed today" : "On top of the monthly cost",
     description: `Doubling the load adds ${added}/month for ${scope}.${caveat}`,
   };
 }
