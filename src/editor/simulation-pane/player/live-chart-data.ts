@@ -7,10 +7,10 @@ import {
   liveFailedShare,
   trafficAt,
 } from "#src/analysis/metrics/simulation/live-traffic.ts";
-import { replicaSetId } from "#src/core/design/replica-set-id.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { isOverloaded, type NodeLoad } from "#src/core/results/loads-report.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 
 export interface ChartSample {
@@ -137,6 +137,13 @@ export function busyChart(points: readonly SeriesPoint[], id: string, name: stri
     reference: { label: "Capacity", values: [1] },
     formatTick: (fraction) => (fraction === 0 ? "0" : `${formatCount(fraction * 100)}%`),
   };
+}
+
+/** Returns the component to chart if auto-sizing leaves no bottleneck. */
+export function busiestOf(nodes: readonly Pick<NodeLoad, "id" | "demandUtilization">[]): string | null {
+  const used = nodes.filter(({ demandUtilization }) => demandUtilization > 0);
+  const busiest = maxBy(used, ({ demandUtilization }) => demandUtilization);
+  return busiest === undefined ? null : ownerId(busiest.id);
 }
 
 /** Returns the overloaded component to chart. A new bottleneck doesn't replace one that has a longer queue. */

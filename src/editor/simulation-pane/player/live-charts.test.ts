@@ -5,6 +5,7 @@ import { failurePeriods } from "./failure-periods.ts";
 import { fitAxis, referenceLabelAnchor, splitLine } from "./live-chart.tsx";
 import {
   backlogChart,
+  busiestOf,
   busyChart,
   latencyChart,
   overloadToChart,
@@ -65,6 +66,15 @@ describe("live charts", () => {
   test("the busy chart stops at 100% and uses a database's replicas if they're busier", () => {
     const nodes = [nodePoint("db", { utilization: 0.4 }), nodePoint("db/replicas", { offeredUtilization: 2.98 })];
     expect(busyChart([seriesPoint(0, { nodes })], "db", "DB").valueText).toBe("100%");
+  });
+
+  test("the busiest component is charted if there's no bottleneck", () => {
+    const [idle, api, replicas] = [
+      { id: "client", demandUtilization: 0 },
+      { id: "api", demandUtilization: 0.05 },
+      { id: "db/replicas", demandUtilization: 0.1 },
+    ];
+    expect([busiestOf([idle, api, replicas]), busiestOf([idle])]).toEqual(["db", null]);
   });
 
   test("the backlog chart turns red once a queue is a backlog", () => {

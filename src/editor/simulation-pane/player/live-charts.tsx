@@ -14,6 +14,7 @@ import styles from "./live-chart.module.css";
 import { LiveChart } from "./live-chart.tsx";
 import {
   backlogChart,
+  busiestOf,
   busyChart,
   latencyChart,
   overloadToChart,
@@ -35,7 +36,8 @@ export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveCha
   const selectedJourney = useUi(selectedJourneySlice) ?? expected?.journey ?? null;
   const design = useSession((state) => fixedDesign ?? state.design);
   const report = useReport();
-  const bottleneck = useChartedBottleneck(live) ?? (report === null ? null : bottleneckOf(report));
+  const bottleneck =
+    useChartedBottleneck(live) ?? (report === null ? null : (bottleneckOf(report) ?? busiestOf(report.nodes)));
   const points = allPoints.slice(0, (live?.pointIndex ?? -1) + 1);
   const [firstId = ""] = design.journeys.keys();
   const journeyId = report === null ? firstId : liveJourneyId(report, selectedJourney, worstJourneyTraffic(points));
