@@ -12,7 +12,7 @@ import { edgeResourceMetrics, edgeResourceUsage } from "#src/analysis/metrics/de
 import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/analysis/metrics/definitions/growth-metrics.ts";
 import { imbalanceMetrics } from "#src/analysis/metrics/definitions/imbalance-metrics.ts";
-import { importanceMetrics, improvementMetrics } from "#src/analysis/metrics/definitions/importance-metrics.ts";
+import { improvementMetrics } from "#src/analysis/metrics/definitions/improvement-metrics.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import type { DisplayMetric } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { nodeMetrics, workloadMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
@@ -103,7 +103,7 @@ function bindJourneyMetrics(journey: SolverReport["journeys"][number]): readonly
 }
 
 function bindNodeMetrics(node: SolverReport["nodes"][number]): readonly BoundMetric[] {
-  const { id, imbalance, rateLimit, cache, backlog, importance } = node;
+  const { id, imbalance, rateLimit, cache, backlog } = node;
   return [
     ...bindMetrics("node", nodeMetrics, node, { id }),
     ...bindMetrics("compared-node", comparedNodeMetrics, node, { id }),
@@ -113,7 +113,6 @@ function bindNodeMetrics(node: SolverReport["nodes"][number]): readonly BoundMet
     ...bindMetrics("cache", cacheMetrics, cache ?? null, { id }),
     ...bindMetrics("backlog", backlogMetrics, backlog, { id }),
     ...bindMetrics("peak-backlog", peakBacklogMetrics, node.peakBacklog ?? null, { id }),
-    ...bindMetrics("importance", importanceMetrics, importance, { id }),
   ];
 }
 

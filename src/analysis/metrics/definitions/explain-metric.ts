@@ -29,7 +29,7 @@ import { edgeResourceMetrics, edgeResourceUsage } from "./edge-resource-metrics.
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { growthLimitMetrics, growthMetrics, volumeMetrics } from "./growth-metrics.ts";
 import { imbalanceMetrics } from "./imbalance-metrics.ts";
-import { importanceMetrics, improvementMetrics } from "./importance-metrics.ts";
+import { improvementMetrics } from "./improvement-metrics.ts";
 import { journeyMetrics } from "./journey-metrics.ts";
 import {
   byDefinition,
@@ -146,7 +146,6 @@ const families = {
   ),
   imbalance: family(imbalanceMetrics, nodeSubject, (report, key) => findNode(report, key)?.imbalance),
   "rate-limit": family(rateLimitMetrics, nodeSubject, (report, key) => findNode(report, key)?.rateLimit),
-  importance: family(importanceMetrics, nodeSubject, (report, key) => findNode(report, key)?.importance),
   backlog: family(backlogMetrics, nodeSubject, (report, key) => findNode(report, key)?.backlog),
   "peak-backlog": family(peakBacklogMetrics, nodeSubject, (report, key) => findNode(report, key)?.peakBacklog),
   cache: family(cacheMetrics, nodeSubject, (report, key) => findNode(report, key)?.cache),

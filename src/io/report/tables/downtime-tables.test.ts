@@ -13,13 +13,11 @@ test("the outage appendix shows each cause of downtime and its duration", async 
   // A region is down for 4 of every 175,324 hours, and a year has 525,960 min, so yearly downtime is 525,960 × 4 /
   // 175,324 = 12 min.
   expect(text).toContain("| Region eu-west | 16% | 12 min |");
-  expect(text).toContain("| Region eu-west. From MTBF and MTTR | 16% |");
 });
 
 test("suggested improvements add redundancy that the design controls, and exclude services with an SLA", async () => {
   const text = await textOf("photo-sharing");
   expect(text).toContain("| Photo storage | 32% | 53 min |");
-  expect(text).toContain("| Photo storage. 99.99% expected, 99.9% SLA |");
   const improvements = text.slice(text.indexOf("Improvements, best value first"));
   expect(improvements).toMatch(/\| Photos DB\. 2 standbys \| [\d.]+ s \| \$[\d,]+ \|/);
   expect(improvements).not.toContain("Photo storage");

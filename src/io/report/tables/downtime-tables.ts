@@ -1,4 +1,4 @@
-import { importanceMetrics, improvementMetrics } from "#src/analysis/metrics/definitions/importance-metrics.ts";
+import { improvementMetrics } from "#src/analysis/metrics/definitions/improvement-metrics.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatAmount } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/analysis/metrics/definitions/outage-metrics.ts";
@@ -12,16 +12,15 @@ import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
-import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import { type Blocks, caption } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
-import { factTable, mergeByNode, metricCells, nodeCell, type TableRow, titledTable } from "./data-table.ts";
+import { factTable, metricCells, nodeCell, type TableRow, titledTable } from "./data-table.ts";
 
 const maxRows = 10;
 /** Causes with a smaller fraction of the downtime are omitted. */
@@ -29,17 +28,11 @@ const minDowntimeFraction = 0.0001;
 /** Improvements that save less than one second per year are omitted. */
 const minSavedMinutes = 1 / 60;
 
-function describeUptime({ availability, availabilityFrom, slaAvailability }: NodeReport): string {
-  if (availabilityFrom === "definition") return "Never fails";
-  if (slaAvailability === undefined) return "From MTBF and MTTR";
-  return `${formatPercent(availability)} expected, ${formatPercent(slaAvailability)} SLA`;
-}
-
 type Context = Pick<ReportContext, "design" | "report">;
 
 /**
- * Shows downtime per journey, its causes, each component's contribution, and the most cost-effective improvements. The
- * causes are those of `journey`, or else of the whole design.
+ * Shows downtime per journey, its causes, and the most cost-effective improvements. The causes are those of `journey`,
+ * or else of the whole design.
  */
 export function downtimeTables(context: Context, journey?: JourneyReport): Blocks {
   const { design, report } = context;
@@ -57,28 +50,6 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
       availabilityCaveat,
     ),
     ...cutSetTable(context, journey),
-    ...titledTable(
-      "Importance by component",
-      mergeByNode(
-        report.nodes.flatMap((node) => {
-          const { id, importance } = node;
-          if (importance === null || importance.criticality < minDowntimeFraction) return [];
-          return { node: id, kind: design.nodes.get(id)?.kind, uptime: describeUptime(node), ...importance };
-        }),
-      )
-        .toSorted(descending(({ criticality }) => criticality))
-        .slice(0, maxRows)
-        .map((row) => ({
-          Component: nodeCell(design, row.nodes, row.uptime),
-          ...metricCells(importanceMetrics, row, { of: "importance", id: row.node }).columns(
-            "criticality",
-            "birnbaum",
-            "riskAchievementWorth",
-            "riskReductionWorth",
-          ),
-        })),
-      "Criticality is the percentage of the time with any impact that the component causes.",
-    ),
     ...titledTable(
       "Improvements, best value first",
       sortByCostEffectiveness(report.outages.improvements)
