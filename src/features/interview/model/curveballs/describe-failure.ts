@@ -11,6 +11,7 @@ import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
 import { hasStandby } from "../evaluation/failures/find-targets.ts";
 import { isWaitedFor } from "../evaluation/is-waited-for.ts";
 import { isIn } from "../evaluation/node-queries.ts";
+import { isShardedByCount } from "../evaluation/sketch/unclear-standby.ts";
 
 /** Describes a failure in the candidate's own names. Returns null if only its author can. */
 export function describeFailure(
@@ -39,6 +40,8 @@ export function describeGivens(
   const slo = itemById(report.journeys, journey)?.targets.at(-1);
   const normal = itemById(report.nodes, busiest?.node);
   const givens: string[] = [];
+  if (type === "down" && isShardedByCount(analyzed.sketch?.drawn ?? design, target))
+    givens.push("Its instances are modeled as shards, and the diagram doesn't show a standby.");
   if (type === "traffic") givens.push("Components are sized for normal peak load, and only autoscaling adds more.");
   if (type === "slow" && slo && isWaitedFor(analyzed, target))
     givens.push(

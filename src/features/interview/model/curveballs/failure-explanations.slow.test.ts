@@ -96,9 +96,29 @@ test("the next step for a wrong prediction states the outcome and why it passes"
     { type: "answered", asked: predictionId(ball), value: [impacts.indexOf("fails")] },
   );
   const round = roundOf(answered.events);
-  const { isMet, advice } = assessFailure(answered, round, round.curveballs.get(ball) ?? expect.unreachable());
+  const { isMet, advice, evidence } = assessFailure(
+    answered,
+    round,
+    round.curveballs.get(ball) ?? expect.unreachable(),
+  );
   expect(isMet).toBe(false);
   expect(advice).toMatch(/backlog for Dispatch worker reaches [\d,]+ messages.*This work can wait/);
+  expect(evidence).not.toContain("This work can wait");
+});
+
+test("a failure counts as repaired only if the design survived it after a change", async () => {
+  const id = "dispatch-down";
+  const { event, recording } = await prepare("food-delivery", delivery, id);
+  const answered = appendSteps(recording, ...throwCurveballEvents(event, roundOf([])), {
+    type: "answered",
+    asked: predictionId(id),
+    value: [impacts.indexOf("fails")],
+  });
+  const round = roundOf(answered.events);
+  const thrown = round.curveballs.get(id) ?? expect.unreachable();
+  const isRepairedAfter = (delayMs: number) =>
+    assessFailure(answered, round, { ...thrown, recoveredAtMs: thrown.atMs + delayMs }).isRepaired;
+  expect([isRepairedAfter(0), isRepairedAfter(24_000)]).toEqual([false, true]);
 });
 
 test("an overload isn't presented as normal", async () => {

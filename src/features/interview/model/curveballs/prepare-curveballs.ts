@@ -113,5 +113,6 @@ function withPrediction(
   };
   // An author's own pass criteria stay in charge.
   const check = curveball.expects.length === 0 && { journey };
-  return { curveball: { ...curveball, ...check, says, among: [...design.nodes.keys()] }, effects, prediction };
+  const targeted = { ...curveball, ...check, says, among: [...design.nodes.keys()] };
+  return { curveball: targeted, effects, prediction, isHandled: holds && curveball.expects.length === 0 };
 }

@@ -10,6 +10,8 @@ import { isSettled, type PromptState, type QuestionState, type TargetedCurveball
 export interface PreparedCurveball extends TargetedCurveball {
   /** Null for a new requirement. */
   readonly prediction: FollowUpQuestion | null;
+  /** True if the design already survives the failure. */
+  readonly isHandled?: boolean;
 }
 
 /** The number of failure events in an interview. A first attempt gets the question's first curveballs. */

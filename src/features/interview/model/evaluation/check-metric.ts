@@ -16,6 +16,7 @@ import { namesOf } from "./node-queries.ts";
 import { describeOverload, findOverloadedNode, overloadFailure } from "./overloaded-nodes.ts";
 import { flawRules } from "./sketch/find-flaws.ts";
 import { flawFailure } from "./sketch/preconditions.ts";
+import { hasUnclearStandby, unclearStandbyResult } from "./sketch/unclear-standby.ts";
 
 const overloadSensitiveMetrics: ReadonlySet<QuestionMetricName> = new Set([
   "availability",
@@ -121,7 +122,8 @@ function assumeSyncReplication(analyzed: AnalyzedDesign, parts: readonly string[
   const { sketch, design } = analyzed;
   const stores = matchNodes(analyzed, parts);
   if (sketch === null || stores.length === 0) return null;
-  const single = stores.find(({ id }) => sketch.singleIds.has(id));
+  const unclear = idsOf(stores).filter((id) => hasUnclearStandby(sketch, id));
+  const single = stores.find(({ id }) => sketch.singleIds.has(id) && !unclear.includes(id));
   if (single !== undefined)
     return {
       holds: false,
@@ -130,6 +132,7 @@ function assumeSyncReplication(analyzed: AnalyzedDesign, parts: readonly string[
       cause: `outage ${single.id}`,
     };
   if (stores.some((node) => userSettings(node)["replication"] === "asynchronous")) return null;
+  if (unclear.length > 0) return unclearStandbyResult(design, unclear);
   const at = idsOf(stores);
   const names = namesOf(design, at);
   return { holds: true, value: 0, at, found: `No write is lost if replication is synchronous for ${names}` };

@@ -16,7 +16,8 @@ const started = await startCurrentRecording("payment-on-ramp");
 test.each([
   ["postgres, dynamodb", false, /PostgreSQL fails, .* is unavailable$/],
   ["postgres, session cache x3", false, /PostgreSQL fails, .* is unavailable$/],
-  ["postgres, ledger db with a standby", true, /assuming .* a standby for PostgreSQL\. .* another one .* has one$/],
+  ["postgres, ledger db with a standby", null, /^The diagram doesn't show a standby for PostgreSQL$/],
+  ["postgres x1, ledger db with a standby", false, /PostgreSQL fails, .* is unavailable$/],
   ["postgres with a standby", true, /a replica$/],
 ])("the condition and the failure agree on whether a database has a standby: %s", (stores, holds, expected) => {
   const spec = specOf(started);
@@ -29,7 +30,7 @@ test.each([
     holds,
     found: expect.stringMatching(expected),
   });
-  expect(hasStandby(required(analyzed, "analysis"), "postgresql")).toBe(holds);
+  expect(hasStandby(required(analyzed, "analysis"), "postgresql")).toBe(holds === true);
 });
 
 test.each([

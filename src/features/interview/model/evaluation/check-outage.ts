@@ -1,21 +1,23 @@
 import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
+import { describeJourneyImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
 import type { Outage } from "#src/analysis/what-if/outage.ts";
 import type { Consequence, Verdict } from "#src/analysis/what-if/outage-impact-types.ts";
-import { isUnusable } from "#src/analysis/what-if/outcome-change.ts";
+import { failsMoreOften, isUnusable } from "#src/analysis/what-if/outcome-change.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
-import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
+import { findById, indexById, maxBy, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
+import { findUndersized } from "./failures/describe-resizing.ts";
 import { formatPatterns, matchNodes, pathOf } from "./match-nodes.ts";
-import { categoryOf, isIn, namesOf, nodesOf, quoteJourney } from "./node-queries.ts";
+import { categoryOf, isIn, namesOf, quoteJourney } from "./node-queries.ts";
 import { describeOverload, findOverloadedNode, overloadFailure } from "./overloaded-nodes.ts";
-import { isDistributedDatabase } from "./roles/shared-roles.ts";
 import { hasAssumedStandby } from "./sketch/assume-settings.ts";
+import { hasUnclearStandby, unclearStandbyResult } from "./sketch/unclear-standby.ts";
 
 const severityRank = { fine: 0, degraded: 1, lost: 2 } as const satisfies Readonly<Record<Verdict, number>>;
 const outcomes = { fine: "is unaffected", degraded: "is degraded but available", lost: "is unavailable" } as const;
@@ -27,11 +29,16 @@ export function checkOutage(
   const { design, sketch, report } = analyzed;
   const name = quoteJourney(design, journey);
   const matches = indexById(matchNodes(analyzed, parts));
-  const isTested = ({ target, scope, isLeast }: Outage): boolean => {
+  const testsRedundancy = extent === "one" && sketch !== null;
+  const isUnclear = ({ target, scope }: Outage): boolean =>
+    testsRedundancy && scope !== "zone" && hasUnclearStandby(sketch, ownerId(target));
+  const isTested = (outage: Outage): boolean => {
+    const { target, scope, isLeast } = outage;
     const match = matches.get(target);
     if (match === undefined || scope === "connection" || scope === "scenario") return false;
     // In a sketch, every component that the diagram doesn't leave single is assumed to survive an instance failure.
-    if (extent === "one" && sketch !== null && scope !== "zone" && !sketch.singleIds.has(ownerId(target))) return false;
+    if (testsRedundancy && scope !== "zone" && !sketch.singleIds.has(ownerId(target)) && !isUnclear(outage))
+      return false;
     // The total outage of a sharded database takes down every shard, but the condition is about one.
     return extent === "one" || match.isPerShard === true ? isLeast : scope !== "instance";
   };
@@ -44,13 +51,27 @@ export function checkOutage(
     const found = `${name} fails even without an outage${overload ? `: ${overload}` : ""}`;
     return { holds: false, at: [journey], found, ...(overload !== null && overloadFailure(analyzed, overloaded?.id)) };
   }
-  const worst = maxBy(
-    consequences
-      .filter(({ loss }) => isTested(loss))
-      .map((consequence) => ({ ...consequence, verdict: sizedVerdict(analyzed, consequence, journey) })),
-    (item) => severityRank[item.verdict],
-  );
-  if (sketch !== null && matches.size > 0 && (worst === undefined || (extent === "one" && worst.verdict === "fine"))) {
+  const results = consequences
+    .filter(({ loss }) => isTested(loss))
+    .map((consequence) => {
+      const verdict = sizedVerdict(analyzed, consequence, journey);
+      const { loss, journeys } = consequence;
+      // A cache hides only some of the errors of a single point of failure. One of several typed shards isn't one.
+      const isWhole = (loss.scope !== "zone" && loss.scope !== "instance") || isUnclear(loss);
+      const keepsFailing = journeys.some((one) => one.id === journey && failsMoreOften(one));
+      const isSpof = testsRedundancy && parts.includes("own") && isWhole && keepsFailing;
+      return { ...consequence, verdict, isMiss: isSpof || severityRank[verdict] > severityRank[atWorst] };
+    });
+  const misses = results.filter(({ isMiss }) => isMiss);
+  const certainMisses = misses.filter(({ loss }) => !isUnclear(loss));
+  if (misses.length > 0 && certainMisses.length === 0)
+    return unclearStandbyResult(design, unique(misses.map(({ loss }) => ownerId(loss.target))));
+  const worst = maxBy(misses.length > 0 ? certainMisses : results, (item) => severityRank[item.verdict]);
+  if (
+    sketch !== null &&
+    matches.size > 0 &&
+    (worst === undefined || (extent === "one" && worst.verdict === "fine" && !worst.isMiss))
+  ) {
     const found =
       extent === "one"
         ? `${name} survives an instance failure, assuming ${describeAssumed(analyzed, journey)}`
@@ -63,14 +84,19 @@ export function checkOutage(
   if (worst === undefined)
     return { holds: false, at: [journey], found: `The design has no ${formatPatterns(analyzed, parts)}` };
   const { target, scope, effects } = worst.loss;
-  const after = findById(worst.journeys, journey)?.after;
+  const impact = findById(worst.journeys, journey);
+  const after = impact?.after;
   const isOnlySlow = worst.verdict === "lost" && after !== undefined && !isDown(after);
-  const result = isOnlySlow ? `can't keep up: ${describeOutcome(after)}` : outcomes[worst.verdict];
-  const holds = severityRank[worst.verdict] <= severityRank[atWorst];
+  const outcome = isOnlySlow ? `can't keep up: ${describeOutcome(after)}` : outcomes[worst.verdict];
+  const result =
+    worst.verdict === "degraded" && impact && failsMoreOften(impact)
+      ? describeJourneyImpact(design, impact)
+      : `${name} ${outcome}`;
+  const holds = !worst.isMiss;
   return {
     holds,
     at: [target, journey],
-    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${name} ${result}`,
+    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${result}`,
     supposed: effects,
     ...(!holds && { cause: `outage ${target}` }),
     ...(!holds && extent === "one" && scope !== "zone" && { advice: adviseRedundancy(analyzed, target) }),
@@ -81,21 +107,19 @@ function describeAssumed(analyzed: AnalyzedDesign, journey: string): string {
   const { design } = analyzed;
   const undrawn = (pathOf(analyzed, journey)?.nodes ?? []).filter((id) => hasAssumedStandby(design.nodes.get(id)));
   if (undrawn.length === 0) return "that each component has a spare or a replica";
-  const isRelational = nodesOf(design, undrawn).some(
-    (node) => node.kind === "relational-database" && !isDistributedDatabase(node, design),
-  );
-  const reason = isRelational ? ". A relational database gets one because another one in the diagram has one" : "";
-  return `spare instances and a standby for ${namesOf(design, undrawn)}${reason}`;
+  return `spare instances and a standby for ${namesOf(design, undrawn)}`;
 }
 
-function adviseRedundancy({ design }: AnalyzedDesign, id: string): string {
+function adviseRedundancy(analyzed: AnalyzedDesign, id: string): string {
+  const { design } = analyzed;
   const [name, category] = [nodeName(design, id), categoryOf(design.nodes.get(id))];
   if (category === "external")
     return `Call ${name} from a queue, or add a fallback, so that its outage doesn't fail the request.`;
   if (isVendorScaled(design.nodes.get(id)))
     return `${name} is a managed service, so more instances don't help. Add a fallback, or fail over to another region.`;
+  const count = findUndersized(analyzed, id)?.neededInstances ?? "at least two";
   return category === "server" || category === "router"
-    ? `Run at least two instances of ${name} behind a load balancer, so that a crash or a deployment doesn't cause an outage.`
+    ? `Run ${count} instances of ${name} behind a load balancer, so that a crash or a deployment doesn't cause an outage.`
     : `Give ${name} a replica that can take over. With one machine, every failure is an outage and can lose data.`;
 }
 

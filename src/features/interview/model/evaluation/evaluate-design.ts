@@ -10,6 +10,8 @@ import { applySpec } from "./apply-spec.ts";
 import { conditionsOf, type EvaluatedCondition, evaluateCondition } from "./conditions.ts";
 import { type ActiveCurveball, evaluateRecovery } from "./evaluate-recovery.ts";
 import { type CheckResult, findUnconnectedJourney } from "./evaluate-test.ts";
+import { describeResizing } from "./failures/describe-resizing.ts";
+import { namesOf } from "./node-queries.ts";
 import { findOverloadedNode } from "./overloaded-nodes.ts";
 import { findFairRisks, type Gap } from "./rank-gaps.ts";
 import type { SketchReading } from "./sketch-reading.ts";
@@ -82,5 +84,8 @@ function sketchHeadline(analyzed: AnalyzedDesign): string {
   const findSlow = (one: AnalyzedDesign) => missedSlos(one.report.verdict).find(({ type }) => type === "latency");
   const slow = findSlow(analyzed);
   if (slow !== undefined && findSlow(sketch?.atBest() ?? analyzed)) return `The ${formatSlo(design, slow)}.`;
+  const resized = [...design.nodes.keys()].filter((id) => describeResizing(analyzed, [id]) !== "");
+  if (resized.length > 0)
+    return `The design handles peak load only with more capacity for ${namesOf(design, resized)}.`;
   return "With its components sized to their load, the design handles peak load.";
 }

@@ -12,6 +12,7 @@ import { checkMetric } from "./check-metric.ts";
 import { checkNodeCount } from "./check-node-count.ts";
 import { checkOutage } from "./check-outage.ts";
 import { checkEntity, checkStoreTypes } from "./entities/check-entity.ts";
+import { describeResizing } from "./failures/describe-resizing.ts";
 import { matchNodes, pathOf } from "./match-nodes.ts";
 import { isIn } from "./node-queries.ts";
 import { describeOverload, overloadFailure } from "./overloaded-nodes.ts";
@@ -127,7 +128,11 @@ function checkFindings({ none }: TestOfType<"finding">, analyzed: AnalyzedDesign
   const findings = analyzed.report.risks;
   const risks = [...openRisks(findings), ...openHints(findings)].filter(({ rule }) => none.includes(rule));
   const [first] = risks;
-  if (first === undefined) return { holds: true, at: [], found: "No such problem was found" };
+  if (first === undefined) {
+    const resizing = none.includes("structure.saturated") && describeResizing(analyzed, analyzed.design.nodes.keys());
+    const found = resizing ? `This is met only after resizing. ${resizing.slice(0, -1)}` : "No such problem was found";
+    return { holds: true, at: [], found };
+  }
   const isOverload =
     first.rule === "structure.saturated" ||
     (first.rule === "target.latency-missed" && describeOverload(analyzed) !== null);

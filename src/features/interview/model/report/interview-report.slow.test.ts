@@ -9,12 +9,12 @@ test("the report names the standbys and counts that its diagram only assumes", a
   const drawn = appendDrawing(
     appendSteps(started, { type: "phase", phase: "draw" }),
     `Customers -> lb -> api gateway -> auth service, menu service
-    auth service -> session cache, users db
+    auth service -> session cache, users mongodb
     menu service -> menu db with a standby
     menu service ~> menu queue -> menu worker`,
   );
   const recording = confirmAllPaths(drawn);
   const report = buildInterviewReport({ recording, analysis: analyzeRecording(recording), comparison: null });
-  expect(JSON.stringify(report.blocks)).toContain("The analysis assumes a standby for Users DB.");
+  expect(JSON.stringify(report.blocks)).toContain("The analysis assumes a standby for Users MongoDB.");
   expect(JSON.stringify(report.blocks)).toMatch(/assumes the instance count of [^.]*Menu queue/);
 });

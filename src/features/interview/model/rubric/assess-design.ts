@@ -107,14 +107,18 @@ function describePathProblem(design: Design, recording: Recording, path: PathSta
 export function assessFailure(recording: Recording, round: Round, thrown: ThrownCurveball): DraftItem {
   const { curveball, effects, atMs, recoveredAtMs } = thrown;
   const question = findPrediction(round, curveball);
-  const prediction = question && assessAnswer(recording, question);
   // The canvas shows the failure only after the prediction, so until then there's nothing to repair.
   const isUndecided = !hasPassCriteria(curveball) || awaitsPrediction(round, curveball);
   const survival = { isMet: recoveredAtMs !== null || (isUndecided && null) };
+  // If the design survives, the advice has the result, so the evidence doesn't repeat it.
+  const prediction =
+    question &&
+    assessAnswer(recording, survival.isMet ? { ...question, asked: { ...question.asked, worked: "" } } : question);
   const outcome = survival.isMet !== null && `${capitalize(formatRecovery(thrown))}.`;
   const repair = curveball.repair?.idea ?? "Change the design so that it keeps working through this event.";
   return {
     ...prediction,
+    ...(question && { asked: question.asked }),
     id: `ball ${curveball.id}`,
     phase: "deepen",
     area: "technical-depth",
@@ -123,6 +127,7 @@ export function assessFailure(recording: Recording, round: Round, thrown: Thrown
     title: curveball.says,
     source: "computed",
     isUnhandled: survival.isMet === false,
+    isRepaired: recoveredAtMs !== null && recoveredAtMs !== atMs,
     isMet: allMet([survival, prediction ?? survival]),
     evidence: joinNonEmpty([prediction?.isMet ? "Your prediction was right." : prediction?.evidence, outcome], " "),
     advice: survival.isMet && question ? `Compare your prediction with the result: ${question.asked.worked}` : repair,

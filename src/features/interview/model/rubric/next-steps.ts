@@ -103,9 +103,10 @@ function describeStep(first: ReviewItem, items: readonly ReviewItem[], design: D
   };
 }
 
-function describeFailureMiss({ isUnhandled, isForfeited, asked, evidence }: ReviewItem): string {
+function describeFailureMiss({ isUnhandled, isRepaired, isForfeited, asked, evidence }: ReviewItem): string {
   if (isForfeited) return evidence;
   if (isUnhandled) return firstSentence(asked?.worked || "The design didn't handle it.");
+  if (isRepaired) return "The design failed and you fixed it, but your prediction missed.";
   return "The design handled it, but your prediction missed.";
 }
 

@@ -23,6 +23,8 @@ export interface ReviewItem extends Assessment {
   readonly standing: "wanted" | "highest" | "beyond" | "given";
   /** True for a failure event that the design never survived. */
   readonly isUnhandled?: boolean;
+  /** True for a failure event that the design survived only after a change. */
+  readonly isRepaired?: boolean;
   /** True if missing this item rules out mid level. */
   readonly capsLevel?: boolean;
 }

@@ -8,8 +8,6 @@ import {
   type PreparedCurveball,
   throwCurveballEvents,
 } from "#src/features/interview/model/curveballs/throw-curveball.ts";
-import { impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
-import { isCorrectAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import { evaluationRequest } from "#src/features/interview/state/live-evaluator.ts";
 import { useConsole, useEvaluation, useInterview } from "../interview-context.ts";
@@ -23,14 +21,17 @@ export function FailureList(): ReactElement {
   const { prompts, isStale } = useStore(useConsole().store);
   const open = findUnansweredQuestion(round);
   const nodeId = useSession(({ design, selectedNodes }) => [...selectedNodes].find((id) => design.nodes.has(id)));
+  const listed = nextCurveballs(prompts?.curveballs ?? [], round, recording);
   return (
     <>
-      <p>{prompts?.blocker ?? "Select any component to make it fail."}</p>
-      {open && <b role="status">Starting a failure withdraws the unanswered question: {open.text}</b>}
+      <p>{isStale ? "Checking the diagram…" : (prompts?.blocker ?? "Select any component to make it fail.")}</p>
+      {open && !isStale && <b role="status">Starting a failure withdraws the unanswered question: {open.text}</b>}
       {nodeId &&
         !isStale &&
-        failureTypes.map((type) => <ComponentFailure key={nodeId + type} nodeId={nodeId} type={type} />)}
-      {nextCurveballs(prompts?.curveballs ?? [], round, recording).map((prepared) => (
+        failureTypes.map((type) => (
+          <ComponentFailure key={nodeId + type} nodeId={nodeId} type={type} listed={listed} />
+        ))}
+      {listed.map((prepared) => (
         <Failure key={prepared.curveball.id} prepared={prepared} />
       ))}
     </>
@@ -42,9 +43,10 @@ const failureTypes = ["down", "slow"] as const;
 interface ComponentFailureProps {
   readonly nodeId: string;
   readonly type: (typeof failureTypes)[number];
+  readonly listed: readonly PreparedCurveball[];
 }
 
-function ComponentFailure({ nodeId, type }: ComponentFailureProps): ReactElement | null {
+function ComponentFailure({ nodeId, type, listed }: ComponentFailureProps): ReactElement | null {
   const { log, engine } = useConsole();
   const session = useSessionCommands();
   const prepared = useLoaded(
@@ -53,18 +55,18 @@ function ComponentFailure({ nodeId, type }: ComponentFailureProps): ReactElement
       [engine, log, session, nodeId, type],
     ),
   );
-  return prepared ? <Failure prepared={prepared} /> : null;
+  if (!prepared || listed.some(({ curveball }) => curveball.says === prepared.curveball.says)) return null;
+  return <Failure prepared={prepared} />;
 }
 
 function Failure({ prepared }: { readonly prepared: PreparedCurveball }): ReactElement {
   const { store, send } = useConsole();
   const { round } = useInterview();
   const { says, repair } = prepared.curveball;
-  const isHarmless = prepared.prediction && isCorrectAnswer(prepared.prediction, [impacts.indexOf("nothing")]);
   return (
     <fieldset className={styles["offer"]} aria-label={says}>
       <p>
-        <b>{says}</b> {prepared.prediction?.worked} {!isHarmless && repair?.idea}
+        <b>{says}</b> {prepared.prediction?.worked} {prepared.isHandled ? "The design handles this." : repair?.idea}
       </p>
       <ConsoleButton disabled={useStore(store).isStale} onClick={() => send(...throwCurveballEvents(prepared, round))}>
         Start

@@ -16,24 +16,23 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
   const isUnconfirmed = usePaths().some(needsConfirmation);
   const passes = result?.holds === true && !isUnconfirmed;
   const feedback = findPrediction(round, curveball)?.asked.worked;
+  const status = isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback);
+  // A person who leads didn't say this, and doesn't see it.
+  if (round.isLed) return <p role="status">Automatic check: {status}</p>;
   return (
     <>
       <Bubble>
-        <span role="status">
-          {isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback)}
-        </span>
+        <span role="status">{status}</span>
       </Bubble>
-      {!round.isLed && (
-        <Replies>
-          <Button
-            size="small"
-            variant={passes ? "primary" : "default"}
-            onClick={() => log.add({ type: "over", ball: curveball.id })}
-          >
-            {passes ? "Continue" : "Move on"}
-          </Button>
-        </Replies>
-      )}
+      <Replies>
+        <Button
+          size="small"
+          variant={passes ? "primary" : "default"}
+          onClick={() => log.add({ type: "over", ball: curveball.id })}
+        >
+          {passes ? "Continue" : "Move on"}
+        </Button>
+      </Replies>
     </>
   );
 }

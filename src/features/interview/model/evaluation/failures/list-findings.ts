@@ -127,7 +127,7 @@ function findSlowdown(situation: Situation): Finding | null {
 
 /** If stale data is acceptable, it's enough that a cache in front of the failed component still serves its hits. */
 function tolerateMisses(
-  { analysis: { compiled }, curveball, effects, path }: Situation,
+  { analysis: { compiled }, design, consequence, curveball, effects, path }: Situation,
   sentences: readonly string[],
   isJourneyDown: boolean,
 ): Pick<Finding, "holds" | "text"> {
@@ -136,7 +136,10 @@ function tolerateMisses(
   const origins = visits.flatMap(({ node }) => (node === null ? [] : originsOf(node)));
   const isCached = origins.some(({ node }) => targetsOf(effects).includes(node.id));
   const holds = curveball.accepts === "stale" && isCached && !isJourneyDown;
-  const tolerance = holds ? ["Only cache misses are affected, which is acceptable here."] : [];
+  const others = consequence.journeys
+    .filter((other) => other.id !== path.journey && failsMoreOften(other))
+    .map((other) => `${sentenceCase(describeJourneyImpact(design, other))}.`);
+  const tolerance = holds ? [...others, "Only cache misses are affected, which is acceptable here."] : [];
   return { holds, text: [...sentences, ...tolerance].join(" ") };
 }
 

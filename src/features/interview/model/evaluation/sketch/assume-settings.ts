@@ -96,10 +96,6 @@ export function assumeSettings(
   const isFleet = (node: DesignNode): boolean =>
     categoryOf(node) === "server" && (hasTrait(node, "fleet") || Number(userSettings(node)["instances"]) > 1);
   const spreadsLoad = all.some((node) => isFleet(node) || fillsAny(design, node, ["load-balancer", "queue"]));
-  // A whiteboard shows a standby once for databases of one type. A cache or another type of store says nothing.
-  const typesWithStandby = new Set(
-    all.filter((node) => Number(userSettings(node)["standbys"]) > 0).map(({ kind }) => kind),
-  );
   const waitedFor = new Set(paths.flatMap(({ nodes }) => nodes));
   const scaling = new Map<string, Scaling>();
   const singleIds = new Set<string>();
@@ -135,7 +131,6 @@ export function assumeSettings(
       scaling.set(node.id, isFixed ? "fixed" : "scaled");
       const sized = typed["capacityPerSecond"] === undefined ? withAssumed(open, largestPrimary) : open;
       if (hasReplica(node, design) || isManaged) return sized;
-      if (typesWithStandby.has(node.kind) && typed["standbys"] === undefined) return withValues(sized, { standbys: 1 });
       singleIds.add(node.id);
       return sized;
     }

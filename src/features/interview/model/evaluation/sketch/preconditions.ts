@@ -1,4 +1,7 @@
+import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Test } from "../../questions/question.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
@@ -51,7 +54,10 @@ export function findMissingRole(test: Test, analyzed: AnalyzedDesign): CheckResu
   const [parts, journey] = [selectorsOf(test), journeyOf(test)];
   if (test.type === "has" && test.atMost === 0) return null;
   if (!parts.some(isRolePattern) || matchNodes(analyzed, parts).length > 0) return null;
-  const at = pathOf(analyzed, journey)?.nodes ?? [];
+  const path = pathOf(analyzed, journey)?.nodes ?? [];
+  // A breaker belongs on the calls between services, and another role can be anywhere on the path.
+  const callers = parts.includes("@circuit-breaker") ? findServiceCallEnds(analyzed.design, path) : [];
+  const at = callers.length > 0 ? callers : path;
   const [idle] = declaredRolesIn(analyzed, parts).flatMap(({ offRoute = [] }) => offRoute);
   if (idle !== undefined) return offRouteFailure(analyzed, idle, journey);
   return {
@@ -60,6 +66,15 @@ export function findMissingRole(test: Test, analyzed: AnalyzedDesign): CheckResu
     found: `The design has no ${formatPatterns(analyzed, parts)}`,
     cause: `missing ${parts.join()}`,
   };
+}
+
+function findServiceCallEnds(design: Design, path: readonly string[]): readonly string[] {
+  const ends = path
+    .filter((id) => isIn(design, id, "server"))
+    .flatMap((id) => callsFrom(design, id))
+    .filter(({ target }) => path.includes(target) && isIn(design, target, "server", "external"))
+    .flatMap(({ source, target }) => [source, target]);
+  return unique(ends);
 }
 
 export function offRouteFailure({ design }: AnalyzedDesign, id: string, journey: string | undefined): CheckResult {
