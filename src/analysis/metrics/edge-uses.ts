@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { operationsAt } from "#src/analysis/compile/resolve/read-write-operations.ts";
 import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
+import { rowSharesOf } from "#src/analysis/paths/split-by-service.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
@@ -33,11 +34,15 @@ export function reachedBy(design: Design, journeyId: string, startId?: string): 
   );
 }
 
+function routesRequests(design: Design, id: string): boolean {
+  return ["router", "cache"].includes(kindOfNode(design, catalog, id)?.role ?? "");
+}
+
 /** Returns the calls over a connection for each journey that reaches its caller. */
 export function edgeUsesOf(current: Design, { id, source }: DesignEdge): readonly EdgeUse[] {
   const design = routingDesignOf(current);
   // A router can list a connection once per path, but each request takes only one path.
-  const isRouter = ["router", "cache"].includes(kindOfNode(design, catalog, source)?.role ?? "");
+  const isRouter = routesRequests(design, source);
   return [...current.journeys.values()]
     .filter((journey) => reachedBy(design, journey.id).has(source))
     .map((journey) => ({
@@ -80,6 +85,18 @@ export function routedEdgeOf(design: Design, edge: DesignEdge): RoutedEdge {
   return getOrCreate(byEdge, edge, () => applyRoutes(design, edge));
 }
 
+/**
+ * Whether a router only divides one client's traffic among the rows of the journey table. The table doesn't name the
+ * journeys that it divides, so a label can't either.
+ */
+function dividesIntoRows(design: Design, edge: DesignEdge, uses: readonly EdgeUse[]): boolean {
+  const clients = new Set(uses.map(({ journey }) => journey.source));
+  if (clients.size > 1 || !routesRequests(design, edge.source)) return false;
+  return uses.some(
+    ({ journey, isListed, calls }) => !isListed && calls.length > 0 && rowSharesOf(design, journey).size > 1,
+  );
+}
+
 function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   const uses = edgeUsesOf(design, edge);
   const { condition, mode, weight } = edge.settings ?? {};
@@ -114,7 +131,8 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   const countOf = (use: EdgeUse): number =>
     !use.isListed && "weight" in settings ? Math.ceil(callCountOf(use)) : callCountOf(use);
   const [count = 1, ...otherCounts] = new Set((isFilterTrue ? allowed : uses).map(countOf));
-  if (otherCounts.length > 0)
+  if (otherCounts.length > 0 && dividesIntoRows(design, edge, uses)) drop("calls");
+  else if (otherCounts.length > 0)
     settings["calls"] = Object.fromEntries(users.map((use) => [use.journey.id, countOf(use)]));
   else if (count === 1 || count === 0) drop("calls");
   else settings["calls"] = count;

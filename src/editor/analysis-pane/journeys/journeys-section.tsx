@@ -105,7 +105,10 @@ export function JourneysSection(): ReactElement {
 
 function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
   const isAtPeak = useSession(({ load }) => load === 1);
-  if (!isAtPeak) return <PaneNote>Rates are at peak load. Latencies are at the load on the slider.</PaneNote>;
+  if (!isAtPeak) {
+    const peak = formatRateOf(sumBy(clients, ({ totalPerSecond }) => totalPerSecond));
+    return <PaneNote>Rates are at the peak load of {peak}. Latencies are at the load on the slider.</PaneNote>;
+  }
   const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
   const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
   if (guessed === undefined) return null;
