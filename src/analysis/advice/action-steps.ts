@@ -4,7 +4,7 @@ import { downtimeCauses } from "#src/analysis/metrics/downtime-causes.ts";
 import { hasOnlyLoads } from "#src/analysis/metrics/text/describe-unsolved.ts";
 import { missedSlos, sloUsage } from "#src/analysis/metrics/text/format-verdict.ts";
 import { withFollowingRates } from "#src/analysis/paths/connection-rates.ts";
-import { type RefinedMetrics, refineMetrics } from "#src/analysis/report/refined-report.ts";
+import { type RefinedMetrics, refineMetrics, withRefinedRows } from "#src/analysis/report/refined-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/analysis/what-if/variant.ts";
@@ -78,8 +78,12 @@ export function variantAfter(state: SolvedState, edits: readonly DesignEdit[]): 
   return evaluateVariant(state, { design }, state.report.load);
 }
 
-export function actionOf(state: SolvedState, shown: AnalysisReport, { proposal, variant, refined }: Step): TopAction {
-  const change = { before: shown, after: refined().metrics() };
+export function actionOf(state: SolvedState, shown: AnalysisReport, step: Step): TopAction {
+  const { proposal, variant, complete, refined } = step;
+  const solved = { analysis: variant.analysis, catalog: state.catalog, report: complete() };
+  const totals = refined().metrics();
+  const hasRows = shown.journeys.some(({ services }) => services !== undefined);
+  const change = { before: shown, after: hasRows ? withRefinedRows(solved, totals, refined().gaps) : totals };
   const note = proposal.note ?? runToEnd(describeWorsenedAnswers(state, variant.design)).join(" ");
   return {
     title: proposal.title,

@@ -11,14 +11,15 @@ import {
 import { headlineJourneys } from "#src/analysis/metrics/worst-journey.ts";
 import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
 import { impactMetricOf } from "#src/analysis/risks/impact-metrics.ts";
-import { listMetricChanges, type MetricChange } from "#src/analysis/risks/metric-changes.ts";
+import { comparedRows, listMetricChanges, type MetricChange } from "#src/analysis/risks/metric-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { findById, joinNonEmpty, keyBy, maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, keyBy, maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -85,11 +86,12 @@ function capacityChange(design: Design, risks: readonly Risk[], { before, after 
   return null;
 }
 
-/** Describes the journey that saves the most downtime. */
+/** Describes the row of the journey table that saves the most downtime. */
 function downtimeChange(design: Design, { before, after }: ReportChange): string | null {
+  const rows = comparedRows({ before, after });
   const best = maxBy(
-    headlineJourneys(before, "availability")
-      .map((from) => ({ from, to: findById(after.journeys, from.id) ?? from }))
+    headlineJourneys({ ...before, journeys: rows }, "availability")
+      .map((from) => ({ from, to: findRow(after.journeys, from.id) ?? from }))
       .filter(
         ({ from, to }) =>
           from.downtimeMinutesPerYear > to.downtimeMinutesPerYear * minFactor &&
@@ -99,7 +101,7 @@ function downtimeChange(design: Design, { before, after }: ReportChange): string
     (item) => item.saved,
   );
   if (best === undefined) return null;
-  const subject = before.journeys.length === 1 ? "Downtime" : `Downtime of ${journeyName(design, best.from.id)}`;
+  const subject = rows.length === 1 ? "Downtime" : `Downtime of ${journeyName(design, best.from.id)}`;
   return `${subject} falls from ${formatDowntime(best.from)} to ${formatDowntime(best.to)} per year`;
 }
 

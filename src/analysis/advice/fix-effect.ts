@@ -1,4 +1,5 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { reportWithRows } from "#src/analysis/paths/service-reports.ts";
 import { incrementalReportAt } from "#src/analysis/report/full-report.ts";
 import { risksMissingFrom } from "#src/analysis/risks/diff-risks.ts";
 import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
@@ -41,7 +42,7 @@ export function* computeFixEffect(
   function* reportOf({ analysis }: Variant, done: number): Generator<Progress, AnalysisReport, undefined> {
     const pending = incrementalReportAt(analysis, catalog, load, { pathsOf: [], isTrial: true });
     while (!pending.step()) yield { done, total: 2 };
-    return pending.report();
+    return reportWithRows({ analysis, catalog, report: pending.report() });
   }
   const before = yield* reportOf(original.value, 0);
   const after = yield* reportOf(edited.value, 1);

@@ -1,9 +1,9 @@
-import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
+import { loadCurve, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { scaleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { parseRowId } from "#src/core/design/ids.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -38,6 +38,24 @@ export function solveRows({ analysis: whole, catalog, report: totals }: Solved):
   const isBrief = totals.journeys.every(({ latencyMs }) => latencyMs.p999 === null);
   const options = { mayBePending: true, pathsOf: [], isTrial: true, withFlows, isBrief };
   return { analysis, catalog, report: reportAt(analysis, totals.load, options) };
+}
+
+/** Returns the report with the analytic results of its rows. */
+export function reportWithRows(solved: Solved): AnalysisReport {
+  const rows = solveRows(solved);
+  return rows === null ? solved.report : withServices(solved.report, rows.report);
+}
+
+/** Computes the load curve of each journey and of each of its rows. */
+export function* loadCurveWithRows(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+): Generator<undefined, readonly LoadCurvePoint[], undefined> {
+  const totals = yield* loadCurve(analysis);
+  const rows = rowAnalysisOf(analysis, catalog);
+  if (rows === null) return totals;
+  const rowIds = rows.compiled.model.journeyIds.filter((id) => parseRowId(id).serviceId !== null);
+  return [...totals, ...(yield* loadCurve(rows, rowIds))];
 }
 
 /** Lists each row under its journey. `rows` is the report of `rowAnalysisOf` at the same load. */

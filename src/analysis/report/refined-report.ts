@@ -23,9 +23,14 @@ export function refinedReport(solved: Solved, { gaps, refinement } = refineMetri
   const { analysis, catalog, report } = solved;
   const refined = refinement && withCheckedRisks(analysis, catalog, applyRefinement(analysis, report, refinement));
   const shown = markEstimates(analysis, refined ?? report, gaps);
+  return withSolverFields(withRefinedRows(solved, shown, gaps));
+}
+
+/** Adds the rows of the journey table to `shown`, which is the refined form of the analytic report in `solved`. */
+export function withRefinedRows(solved: Solved, shown: AnalysisReport, gaps: readonly ModelGap[]): AnalysisReport {
   const rows = solveRows(solved);
-  if (rows === null) return withSolverFields(shown);
-  return withSolverFields(withServices(shown, gaps.length > 0 ? refineMetrics(rows).metrics() : rows.report));
+  if (rows === null) return shown;
+  return withServices(shown, gaps.length > 0 ? refineMetrics(rows).metrics() : rows.report);
 }
 
 export interface RefinedMetrics {

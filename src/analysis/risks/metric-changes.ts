@@ -5,10 +5,12 @@ import {
   maxThroughputOf,
 } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { findRow, rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -21,7 +23,6 @@ import {
   NO_VALUE,
 } from "#src/core/util/format.ts";
 import { formatMaxRate, formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
 import { changeDigits, formatCostPair, formatLatencyChange, roundDown } from "#src/core/util/precision.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
 import { impactMetricOf } from "./impact-metrics.ts";
@@ -47,7 +48,8 @@ interface JourneyMetric extends Metric {
   readonly read: (journey: JourneyReport) => number | null;
   /** A change is shown only if its absolute size reaches this value. */
   readonly minDifference: number;
-  readonly isLatency?: true;
+  /** The tile that shows this metric for one row. */
+  readonly tile?: "latency" | "availability";
 }
 
 const journeyMetrics: readonly JourneyMetric[] = [
@@ -55,7 +57,7 @@ const journeyMetrics: readonly JourneyMetric[] = [
     name: "p99 latency",
     read: ({ latencyMs }) => latencyMs.p99,
     format: formatDurationMs,
-    isLatency: true,
+    tile: "latency",
     minDifference: 1,
   },
   {
@@ -69,6 +71,7 @@ const journeyMetrics: readonly JourneyMetric[] = [
     read: ({ availability }) => availability,
     format: formatAvailability,
     isHigherBetter: true,
+    tile: "availability",
     minDifference: 0,
   },
 ];
@@ -143,29 +146,47 @@ const failsFromOverload = ({ nodes }: AnalysisReport, { outcome, bottleneck }: J
   sharesOf(outcome).failed > 0.01 &&
   nodes.some((node) => node.id === bottleneck && isOverloaded(node));
 
-/** Returns the largest improvement and the largest regression among the journeys. */
+/** Returns the rows of the journey table, or the journeys if the two reports don't have the same rows. */
+export function comparedRows({ before, after }: ReportChange): readonly JourneyReport[] {
+  const rows = rowsAndSloTotals(before);
+  return rows.every(({ id }) => findRow(after.journeys, id)) ? rows : before.journeys;
+}
+
+/** Another row is listed beside the tile's only if its change is this many times as large. */
+const standoutFactor = 2;
+
+/** Returns the change in the tile's row, and the largest improvement and regression unless they resemble it. */
 function journeyChanges(
   design: Design,
   metric: JourneyMetric,
   { before, after }: ReportChange,
 ): readonly SizedChange[] {
-  const changes = before.journeys
+  const rows = comparedRows({ before, after });
+  const isLatency = metric.tile === "latency";
+  const changes = rows
     .flatMap((journey) => {
-      const next = itemById(after.journeys, journey.id) ?? journey;
-      const endsOverload = metric.isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
+      const next = findRow(after.journeys, journey.id) ?? journey;
+      const endsOverload = isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
       const [from, to] = [endsOverload ? null : metric.read(journey), metric.read(next)];
       if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
-      const name = before.journeys.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
-      const texts = metric.isLatency && formatLatencyChange(from, to, journey.targets);
+      const name = rows.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
+      const texts = isLatency ? formatLatencyChange(from, to, journey.targets) : undefined;
       return compare(
         { ...metric, name },
         from,
         to,
         texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),
-      );
+      ).map((change) => ({ id: journey.id, ...change }));
     })
     .sort(descending(({ size }) => size));
-  return [true, false].flatMap((isBetter) => changes.find((change) => change.isBetter === isBetter) ?? []);
+  const tileId = metric.tile && selectedOrWorstRow(before, null, metric.tile)?.id;
+  return [true, false].flatMap((isBetter) => {
+    const alike = changes.filter((change) => change.isBetter === isBetter);
+    const ofTile = alike.find(({ id }) => id === tileId);
+    const largest = alike.slice(0, 1);
+    if (ofTile === undefined) return largest;
+    return [...largest.filter(({ size }) => size > standoutFactor * ofTile.size), ofTile];
+  });
 }
 
 /** `size` is |log(after / before)|. */

@@ -1,21 +1,29 @@
 // Property 8 of "The result" in docs/architecture.md, for the rows of the journey table.
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { computeFixEffect } from "#src/analysis/advice/fix-effect.ts";
 import { answerTimed } from "#src/analysis/advice/questions/answer-timed.ts";
+import { curveOf } from "#src/analysis/metrics/correct-curve.ts";
+import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { mostFailingRow, selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
-import { solveRows, withServices } from "#src/analysis/paths/service-reports.ts";
+import { loadCurveWithRows, reportWithRows } from "#src/analysis/paths/service-reports.ts";
 import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
+import { listMetricChanges } from "#src/analysis/risks/metric-changes.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
+import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import { maxBy, runToEnd, sumBy } from "#src/core/util/collections.ts";
+import { findById, maxBy, runToEnd, sumBy } from "#src/core/util/collections.ts";
+import { formatAvailability } from "#src/core/util/format.ts";
 import { once } from "#src/core/util/once.ts";
+import { formatLatency } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { p99Of, worstCellOf } from "#src/editor/analysis-pane/journeys/p99-cell.tsx";
@@ -42,7 +50,7 @@ const dbOutage: ScenarioEffect = { type: "down", target: "db", forMs: 600_000 };
 /** Solves a sketch with its counts sized for a rate, as if the user had typed it. */
 function solveAt(text: string, perSecond: number): SolvedState {
   const totals = solve(sketchFrom(text.replace("300/s", `${perSecond}/s`)));
-  return { ...totals, report: withServices(totals.report, required(solveRows(totals), "rows").report) };
+  return { ...totals, report: reportWithRows(totals) };
 }
 
 function answerOutage(state: SolvedState, effect: ScenarioEffect): WhatIfAnswer {
@@ -106,5 +114,75 @@ describe.each([
     const { result, rows } = answerOutage(state, { ...dbOutage, amount: 1 });
     expect(result).toContain(`, ${down} are down`);
     expect(rows[0]?.whatIf.text).toMatch(/^\d+\sms \(excludes errors\)$/);
+  });
+});
+
+describe("a slow row with little traffic", () => {
+  const parkingSketch = `Drivers 300/s -> LB (load balancer) -> Sessions (service), Payments (service)
+Sessions -> DB (postgres)
+Payments -> DB, Card processor (external)`;
+  const parking = once(() => solveAt(parkingSketch, 300));
+  const tileRow = (metric: "latency" | "availability") =>
+    required(selectedOrWorstRow(parking().report, null, metric), "row");
+
+  test("is the baseline of a fix's preview, which promises the tile's next value", () => {
+    const { design, analysis, report } = parking();
+    const { risks } = withCheckedRisks(analysis, catalog, report);
+    const risk = required(
+      risks.find(({ title }) => title.startsWith("DB outage")),
+      "risk",
+    );
+    const { edit } = required(risk.fix, "fix");
+    const effect = required(
+      valueOrNull(runToEnd(computeFixEffect(design, catalog, { edit, load: 1, whatIfEffects: [] }))),
+      "effect",
+    );
+    const fixed = required(valueOrNull(applyEdit(design, { edit, kinds: createKindDirectory(catalog) })), "design");
+    const row = tileRow("availability");
+    expect(design.journeys.has(row.id)).toBe(false);
+    expect(listMetricChanges(design, risk, effect).find(({ name }) => name.startsWith("Availability"))).toMatchObject({
+      name: `Availability, ${journeyName(design, row.id)}`,
+      before: formatAvailability(row.availability),
+      after: formatAvailability(required(findRow(reportWithRows(solve(fixed)).journeys, row.id), "row").availability),
+    });
+  });
+
+  test("is down in its vendor's outage, and its failures add up to the total", () => {
+    const { design } = parking();
+    const row = tileRow("latency");
+    const { rows, lists } = answerOutage(solve(design), { ...dbOutage, target: "card-processor" });
+    const subject = journeyName(design, row.id);
+    expect(rows[0]).toMatchObject({
+      subject,
+      now: { text: formatLatency(row.latencyMs.p99) },
+      whatIf: { text: "Down" },
+    });
+    expect(lists.find(({ title }) => title === "Failed requests")?.items).toEqual([
+      { text: `${subject}: ${rows[1]?.whatIf.text}` },
+    ]);
+  });
+
+  test("stands for all rows that an outage takes down", () => {
+    const { design } = parking();
+    expect(answerOutage(solve(design), dbOutage).rows[0]?.subject).toBe(journeyName(design, tileRow("latency").id));
+  });
+
+  test("adds no journey names to the router's connections if it has its own route", () => {
+    const { design } = parking();
+    const edges = [...design.edges.values()].filter(({ source }) => source === "lb");
+    const { id: edge } = required(
+      edges.find(({ target }) => target === "payments"),
+      "connection",
+    );
+    const own = { id: "own", source: "drivers", ratePerSecond: 20, route: [{ caller: "lb", calls: [{ edge }] }] };
+    const routed = { ...design, journeys: new Map(design.journeys).set(own.id, own) };
+    expect(edges.map((each) => routedEdgeOf(routed, each).edge.settings?.["calls"])).toEqual([undefined, undefined]);
+  });
+
+  test("has its own load curve", () => {
+    const { id, latencyMs } = tileRow("latency");
+    const curve = curveOf(runToEnd(loadCurveWithRows(parking().analysis, catalog)), id);
+    const nearPeak = maxBy(curve, ({ load }) => -Math.abs(load - 1));
+    expect(Number(findById(nearPeak?.journeys, id)?.p50) / Number(latencyMs.p50)).toBeCloseTo(1, 1);
   });
 });

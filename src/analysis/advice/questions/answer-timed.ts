@@ -2,6 +2,7 @@ import { assumedScalingMs } from "#src/analysis/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
 import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
+import { reportWithRows } from "#src/analysis/paths/service-reports.ts";
 import { outcomesOf } from "#src/analysis/transient/network-results.ts";
 import { effectDurationMs, withTiming } from "#src/analysis/transient/stages.ts";
 import { failsMore, isOutage, type TimedResult, timedImpact } from "#src/analysis/transient/timed-impact.ts";
@@ -23,6 +24,7 @@ import { type Result, succeed } from "#src/core/util/result.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { count, duration } from "./estimate-text.ts";
+import { type RowImpact, withRowImpact } from "./row-impact.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { timedLead } from "./timed-lead.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
@@ -48,7 +50,7 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion, findsFixes: b
   const effects = question.effects.map((effect) => withWarmUp(() => report, effect));
   const timed = yield* timedImpact(today, effects, report.load);
   if (!timed.ok) return timed;
-  const result = timed.value;
+  const result = yield* withRowImpact(timed.value, effects, catalog);
   rememberAnswer(today, question.effects, result);
   const { normal, impact } = result;
   const state = impact.isRelieved ? { ...today, analysis: normal.analysis, report: normal.report() } : today;
@@ -66,11 +68,13 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion, findsFixes: b
   const isOneOutage = isOutage(effects) && withTiming(effects).every(({ forMs }) => forMs === impact.durationMs);
   const outage = isOneOutage && impact.durationMs > 0 ? steady : null;
   const fallbacks = steady ? describeFallbacks(design, { ...steady, dropped: [] }) : [];
+  const byRow = { ...state, report: reportWithRows(state) };
+  const fixedByRow = fixed && (yield* withRowImpact(fixed, effects, catalog));
   return succeed({
     question,
-    ...timedLead(state, effects, result, { outage, hasFallbacks: fallbacks.length > 0 }),
+    ...timedLead(byRow, effects, result, { outage, hasFallbacks: fallbacks.length > 0 }),
     ...(impact.isRelieved && { premise: asIfFixedNote(design, relieved) }),
-    rows: timedRows(state, result, outage !== null, fixed),
+    rows: timedRows(byRow, result, outage !== null, fixedByRow),
     marks: timedMarks(result, targetLabels(design, effects)),
     fixes,
     lists: [
@@ -112,8 +116,8 @@ function describeRecoveryObjective({ requirements }: Design, isMet: boolean | nu
   return isMet === null ? [] : [`${isMet ? "Meets" : "Misses"} the RTO of ${objective}.`];
 }
 
-function listsOf(design: Design, { impact }: TimedResult, showsCounts: boolean): readonly AnswerList[] {
-  const failing = impact.journeys.filter((each) => failedCountOf(each) > 1).sort(descending(failedShareOf));
+function listsOf(design: Design, { impact, rows }: RowImpact, showsCounts: boolean): readonly AnswerList[] {
+  const failing = rows.filter((each) => failedCountOf(each) > 1).sort(descending(failedShareOf));
   // Skip the few requests that blocked callers keep in a queue.
   const backlogs = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),

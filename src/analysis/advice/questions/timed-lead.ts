@@ -1,7 +1,6 @@
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { describeDownJourneys, describeOutageImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
@@ -9,8 +8,10 @@ import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import { waitsFor } from "#src/analysis/what-if/waits-for.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { capitalize, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -18,6 +19,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import { count, duration } from "./estimate-text.ts";
+import type { RowImpact } from "./row-impact.ts";
 import { mainCause } from "./timed-causes.ts";
 import { alreadyFails, failedShareOf, mostSlowed, totalFailed } from "./timed-rows.ts";
 
@@ -31,7 +33,7 @@ interface SteadyFacts {
 export function timedLead(
   state: SolvedState,
   effects: readonly ScenarioEffect[],
-  timed: TimedResult,
+  timed: RowImpact,
   { outage, hasFallbacks }: SteadyFacts,
 ): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
   const { design } = state;
@@ -67,7 +69,8 @@ export function timedLead(
   const slowdown = slowdownOf(state, timed);
   const fallbacks = hasFallbacks ? ["some calls fall back"] : [];
   if (slowdown !== null) {
-    const cause = mainCause(state, effects, timed, { slowedJourney: mostSlowed(state, impact)?.id });
+    const row = mostSlowed(state, timed);
+    const cause = mainCause(state, effects, timed, { slowedJourney: row && journeyIdOf(row.id) });
     const slowed = lead(`${unchanged}, but ${joinWithAnd([slowdown, ...fallbacks])}`, cause, aftermath);
     if (!outage?.journeys.some(isWorse)) return slowed;
     return { ...slowed, reason: `${slowed.reason} In a longer outage, ${describeOutageImpact(design, outage)}.` };
@@ -160,11 +163,12 @@ function describeRecovery(design: Design, impact: TimedImpact): readonly string[
 }
 
 /** Describes a newly missed latency SLO, or a p99 that at least doubles. */
-function slowdownOf(state: SolvedState, { impact, settled }: TimedResult): string | null {
+function slowdownOf(state: SolvedState, timed: RowImpact): string | null {
+  const { impact, settled } = timed;
   const { design, report } = state;
-  const { id = "", p99Ms = null } = mostSlowed(state, impact) ?? {};
-  const beforeMs = itemById(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
-  const slo = itemById(report.journeys, id)?.targets.find(({ percentile }) => percentile === 99);
+  const { id = "", p99Ms = null } = mostSlowed(state, timed) ?? {};
+  const beforeMs = findRow(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
+  const slo = findRow(report.journeys, id)?.targets.find(({ percentile }) => percentile === 99);
   if ((p99Ms ?? maxRequestWaitMs) >= 2 * beforeMs) {
     const change = p99Ms === null ? `exceeds ${duration(maxRequestWaitMs)}` : `rises to ${formatLatency(p99Ms)}`;
     const target = slo ? ` (SLO: ${formatDurationMs(slo.ms)})` : "";

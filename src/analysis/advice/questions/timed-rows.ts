@@ -1,10 +1,12 @@
 import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatShare, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
@@ -14,6 +16,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { formatCostDelta, formatLatency } from "#src/core/util/precision.ts";
 import { count, duration } from "./estimate-text.ts";
+import type { RowImpact } from "./row-impact.ts";
 
 export interface FixedResult extends TimedResult {
   /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */
@@ -49,14 +52,17 @@ function isGrowing({ growing, normal }: TimedResult): boolean {
   return normal.loads().some(isOverloaded) && normal.report().nodes.some((node) => node.backlogGrowthPerSecond > 0);
 }
 
-/** Returns the journey whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
-export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): TimedJourney | undefined {
+/** Returns the row whose p99 grows the most. If none does, returns the one that fails most often, or the slowest. */
+export function mostSlowed({ report }: SolvedState, { rows }: RowImpact): TimedJourney | undefined {
   const growthOf = ({ id, p99Ms, failedRequests }: TimedJourney): number => {
-    const beforeMs = itemById(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
+    const beforeMs = findRow(report.journeys, id)?.latencyMs.p99 ?? Number.POSITIVE_INFINITY;
     return (p99Ms ?? 1e9 * (1 + failedRequests)) / beforeMs;
   };
-  const used = journeys.filter(({ requests }) => requests > 0);
+  const used = rows.filter(({ requests }) => requests > 0);
   const grown = maxBy(used, growthOf);
+  // Rows that are down, or that time out, are equally bad, so the latency tile's row stands for them.
+  const ofTile = itemById(used, selectedOrWorstRow(report, null, "latency")?.id);
+  if (grown?.p99Ms === null && ofTile?.p99Ms === null && ofTile.isDown === grown.isDown) return ofTile;
   if (grown && growthOf(grown) > (used.some(failsTail) ? worseP99Factor : 1.001)) return grown;
   const failing = used.filter(({ failedRequests }) => failedRequests > 1);
   return maxBy(failing, failedShareOf) ?? maxBy(used, ({ p99Ms }) => p99Ms ?? 0);
@@ -65,14 +71,14 @@ export function mostSlowed({ report }: SolvedState, { journeys }: TimedImpact): 
 /** @param showsCounts true if the lead quotes the outage table, whose percentages a mean would seem to contradict */
 export function timedRows(
   state: SolvedState,
-  result: TimedResult,
+  result: RowImpact,
   showsCounts: boolean,
-  fixed?: FixedResult,
+  fixed?: FixedResult & RowImpact,
 ): readonly AnswerRow[] {
   const row = (
     label: string,
     now: string,
-    cellOf: (impact: TimedImpact, of: FixedResult) => readonly [string, isBad: boolean],
+    cellOf: (impact: TimedImpact, of: FixedResult & RowImpact) => readonly [string, isBad: boolean],
   ): AnswerRow => {
     const [text, isBad] = cellOf(result.impact, result);
     const whatIf: AnswerCell = { text, ...(isBad && text !== now && { change: "worse" }) };
@@ -81,7 +87,7 @@ export function timedRows(
   const countCell = (amount: number): readonly [string, boolean] => [count(amount), amount > 0];
   const rowIfAny = (label: string, key: "slowRequests" | "lostMessages" | "deadLetters"): readonly AnswerRow[] =>
     result.impact[key] || fixed?.impact[key] ? [row(label, "0", (impact) => countCell(impact[key]))] : [];
-  const before = itemById(state.report.journeys, mostSlowed(state, result.impact)?.id);
+  const before = findRow(state.report.journeys, mostSlowed(state, result)?.id ?? null);
   const usualFailures = before ? replaceLatency(before, "p99", state.report) : null;
   const latency = before && {
     ...row(
@@ -89,17 +95,18 @@ export function timedRows(
       before.latencyMs.p99 === null
         ? "Overloaded"
         : (usualFailures ?? formatLatency(before.latencyMs.p99, before.targets)),
-      ({ journeys }) => {
-        const after = itemById(journeys, before.id);
-        const { p99Ms = null, isDown } = after ?? {};
+      (_, { rows }) => {
+        const after = itemById(rows, before.id);
+        // A fix can change where a journey branches.
+        if (after === undefined) return [NO_VALUE, false];
+        const { p99Ms, isDown } = after;
         if (p99Ms === null) return [isDown ? "Down" : "Timeout", true];
         const text = formatLatency(p99Ms, before.targets);
-        const failsAsUsual = after && usualFailures !== null && failedShareOf(after) > tailShare;
+        const failsAsUsual = usualFailures !== null && failedShareOf(after) > tailShare;
         if (failsAsUsual) return [formatWorstShare(after.after), failsTail(after)];
         // If the slowest requests fail, the p99 of the others would read as an improvement.
         const showsShare = !showsCounts && p99Ms < (before.latencyMs.p99 ?? 0);
-        if (after && failsTail(after))
-          return [showsShare ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
+        if (failsTail(after)) return [showsShare ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
         const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
         const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];

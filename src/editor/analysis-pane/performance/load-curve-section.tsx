@@ -37,7 +37,9 @@ export function LoadCurveSection(props: JourneyViewProps) {
   const [view, setView] = useState<View>("latency");
   useEffect(() => session.subscribeToCurve(), [session]);
   const curve = useSession((state) => state.curve);
-  const likely = useLikelyRanges(view === "latency" ? journey.id : null);
+  // Only a whole journey has a likely range.
+  const hasBand = view === "latency" && props.design.journeys.has(journey.id);
+  const likely = useLikelyRanges(hasBand ? journey.id : null);
   const thresholds = loadThresholds(props, curve === null ? null : findKneeLoad(curve, journey.id));
   const peakRate = peakRateOf(report);
   const rows = thresholds.map(({ label, detail, load, metric }) => ({

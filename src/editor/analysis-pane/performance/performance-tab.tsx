@@ -1,8 +1,6 @@
 import { useState } from "react";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
-import { journeyIdOf } from "#src/core/design/ids.ts";
-import { findById } from "#src/core/util/collections.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
@@ -44,8 +42,7 @@ export function PerformanceTab() {
       </TabBody>
     );
   }
-  const journey = findById(report.journeys, journeyIdOf(row.id)) ?? row;
-  const view = { design, report, journey };
+  const view = { design, report, journey: row };
   const { p50, p99 } = row.latencyMs;
   const method = row.exactness.kind === "simulated" ? ", simulated" : "";
   const summary =
@@ -53,7 +50,7 @@ export function PerformanceTab() {
   return (
     <TabBody>
       <BottlenecksSection design={design} report={report} />
-      <JourneyChoice {...view} journey={row} />
+      <JourneyChoice {...view} />
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />
       <UtilizationSection
@@ -62,7 +59,7 @@ export function PerformanceTab() {
         aside={<PaneLink onClick={() => showCapacityPlan(session)}>Plan capacity</PaneLink>}
       />
       <PaneSection id="percentiles" aside={summary} isCollapsible>
-        <LatencyPercentiles {...view} journey={row} />
+        <LatencyPercentiles {...view} />
       </PaneSection>
       <PaneSection id="traces" aside="Simulated requests" isCollapsible>
         {traces}
