@@ -25,3 +25,22 @@ test("a split for two overloaded consumers names the one that it relieves first,
   const relief = indexerRelief(100);
   expect(relief?.title).toMatch(/^Split Log into \d+ partitions, for more instances of Indexer and Loader$/);
 });
+
+test("gives one instance count for a search index that a fix reads from and then scales further", () => {
+  const design = sketchFrom(
+    [
+      "users -> api x40 -> orders db ~> indexer x4 -> search x3 (elasticsearch)",
+      "orders db (4 shards, workload: heavy) holds Order by user_id",
+      "search holds Order",
+      "journey View: reads Order by user_id 100/s { users -> api -> orders db }",
+      "journey Buy: writes Order 80/s",
+      "journey Find: reads Order by email 1200/s { users -> api -> orders db }",
+    ].join("\n"),
+  );
+  const analysis = unwrap(prepareAnalysis(design, catalog));
+  const state = { design, catalog, whatIfEffects: [], analysis, report: reportAt(analysis, 2) };
+  const [relief] = reliefsFor(state, "orders-db", new VariantBudget(20), () => true);
+  expect(relief?.title).not.toContain("instances of it");
+  const counts = `${relief?.title} ${relief?.note}`.matchAll(/(\d+) instances of (?:it|Search)/g);
+  expect([...counts].map(([, count]) => Number(count))).toEqual([relief?.edit.nodeSettings?.["search"]?.["instances"]]);
+});

@@ -8,6 +8,7 @@ import {
   type Remedy,
   type RemedyText,
   type RemedyType,
+  withoutReplacedCount,
 } from "#src/analysis/remedies/remedy.ts";
 import { firstRemedy } from "#src/analysis/remedies/remedy-catalog.ts";
 import type { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
@@ -104,7 +105,7 @@ function finalChanges(design: Design, { applied }: Fit, node: string): readonly 
   // A component that the fix adds has its size from the start.
   const listed = ownFirst.filter(({ remedy }) => design.nodes.has(remedy.node) && !adjustsSplit(remedy, remedies));
   const groups = [...groupBy(listed, changeKey).values()];
-  const changes = groups.map((group) => finalChange(group.map(({ remedy }) => remedy)));
+  const changes = groups.map((group) => finalChange(group.map(({ remedy }) => withoutReplacedCount(remedy, remedies))));
   return [...keyBy(changes, ({ title }) => title).values()];
 }
 

@@ -49,6 +49,8 @@ export interface Remedy extends RemedyText {
   readonly size?: number;
   /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
   readonly consumer?: { readonly id: string; readonly name: string; readonly split: Remedy };
+  /** Set if it also scales out another component. `title` leaves that out, for when a later remedy sets the count. */
+  readonly alsoScales?: { readonly id: string; readonly title: string };
   /** Names the setting that it changes, if that isn't the size that other remedies of its type set. */
   readonly subject?: string;
   /** Set if the remedy adds a cache or a CDN. */
@@ -109,6 +111,13 @@ export function finalChange(remedies: readonly Remedy[]): RemedyText {
 
 export function splitTitle(split: RemedyText, consumers: readonly string[]): string {
   return `${split.title}, for more instances of ${joinWithAnd(consumers)}`;
+}
+
+/** Drops the instance count from a title if another of these remedies replaces that count. */
+export function withoutReplacedCount(remedy: Remedy, remedies: readonly Remedy[]): Remedy {
+  const { alsoScales } = remedy;
+  const isReplaced = remedies.some(({ type, node }) => type === "scale-out" && node === alsoScales?.id);
+  return alsoScales && isReplaced ? { ...remedy, title: alsoScales.title } : remedy;
 }
 
 /** Whether a remedy only corrects the instance count of a consumer that one of these splits already scales. */

@@ -224,7 +224,7 @@ function withCapacityFor(
   copy: ResolvedNode,
   added: readonly Flow[],
   remedy: DataRemedy,
-): DataRemedy {
+): DataRemedy & Pick<Remedy, "alsoScales"> {
   const { serving } = copy;
   if (serving === null || !replicatesItself(copy) || !isSelfManaged(copy)) return remedy;
   const busy = recordsPerSecond([...context.flowsAt(copy), ...added]) / serving.capacityPerSecond;
@@ -232,7 +232,8 @@ function withCapacityFor(
   const instances = indexNodesFor(busy);
   const resize = context.setting(copy, { type: "scale-out", title: "" }, { instances }, instances / serving.instances);
   return {
-    title: `${remedy.title}, and run ${instances} nodes of it`,
+    title: `${remedy.title}, and run ${instances} instances of it`,
+    alsoScales: { id: copy.node.id, title: remedy.title },
     apply: (design) => resize.apply(remedy.apply(design)),
   };
 }

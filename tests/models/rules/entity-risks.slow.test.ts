@@ -116,7 +116,7 @@ it("describes a scatter-gather read with its keys and its queries", () => {
 it("fills an empty holder for a scatter-gather read instead of adding another", () => {
   const state = analyze(sketchFrom(`${designs.scatterWithoutCopy()}order search holds Order`));
   const fix = present(dataRisks(state.report).find(({ title }) => title === scatters)?.fix);
-  expect(fix.title).toBe("Read from Order search, filled by a change stream, and run 3 nodes of it");
+  expect(fix.title).toBe("Read from Order search, filled by a change stream, and run 3 instances of it");
   const after = analyze(applied(state.design, fix)).report;
   expect([dataRisks(after), loadsOf(after)["order-search"]]).toEqual([[], 500]);
 });
