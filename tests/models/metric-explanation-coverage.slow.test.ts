@@ -88,14 +88,14 @@ const ignoredPaths = [
   // No view links these numbers to an explanation.
   /\.cutSets\[\]\.(copies\[\]\.)?probability$/,
   /\.closed\.(throughputPerSecond|bounds\.(balancedJob|asymptotic\.(responseMs|throughputPerSecond\.least)))/,
-  /^nodes\[\]\.(offeredUtilization|unclippedUtilization|completedPerSecond|cache\.(weighedR|r)eadsPerSecond)$/,
+  /^nodes\[\]\.(offeredUtilization|unclippedUtilization|(completed|requests)PerSecond|cache\.(weighedR|r)eadsPerSecond)$/,
   /\.imbalance\.(expected|range99)OverMean|\.rateLimit\.(askedPerSecond|waitMs\.p99|mostAtOnce\.windowMs)$/,
   /^cost\.lines\[\]\.(quantity|monthlyCost)$|\.missProbability$/,
   /\.(cutSetCount|downtimeRangeMinutesPerYear\[\])$|\.paths\[\]\./,
   /\.backlog\.(outageMinute\.\w+|rebalance\.(backlog|drainMs))$|\.doubling\.(instances|longestWaitMs)$/,
   /^data\.replicas\[\]\.(appliesPerSecond|lagMs\.(p50|p90|p95|p999))$|\.oneLost\.lossMs$|\.meanUtilization$/,
   /^data\.(volume\.(writesPerSecond|copies|bytesAfterYear)|recovery\[\]\.\w+\.least)$/,
-  /^data\.growth\.stores\[\]\.(recordsPerDay|recordBytes|storedBytes)$|\.tolerates\.(writes|reads)$/,
+  /^data\.growth\.stores\[\]\.(recordsPerDay|recordBytes|storedBytes|copies)$|\.growth\.copies$|\.tolerates\.(writes|reads)$/,
   /\.sources\[\]\.(share|staleAfterTenMs|settledAfterMs|oldestMs|staleReadsPerSecond)$/,
   // A store's staleness explains these.
   /\.staleness\.delays\[\]\.ms$|^data\.journeys\[\]\.staleness\.ms$/,

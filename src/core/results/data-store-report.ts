@@ -152,6 +152,8 @@ export interface StoreGrowthReport {
   readonly diskBytes: number | null;
   /** Unset settings that the forecast requires. */
   readonly missing: readonly ("recordBytes" | "diskBytes")[];
+  /** The copies of each record within a cluster, which these amounts include. Absent if there's one. */
+  readonly copies?: number;
   /** The parts of `bytesPerDay` that belong to an entity. Absent if no journey writes one here. */
   readonly entities?: readonly EntityGrowth[];
 }

@@ -34,6 +34,8 @@ export interface StoreFreshness {
 export interface HolderGrowth {
   readonly recordBytes: number;
   readonly bytesPerYear: number;
+  /** The copies of each record that the sizes include. Absent if there's one. */
+  readonly copies?: number;
   /** Null if the records never expire. */
   readonly retainedBytes: number | null;
   /** Days until the store's disk fills with all of its entities. Null if it never does or has no limit. */

@@ -83,13 +83,15 @@ export function storeFreshness(context: DelayContext): readonly StoreFreshness[]
 }
 
 function growthOf({ stores, limits }: GrowthReport, entity: Entity, node: string): HolderGrowth | null {
-  const growth = findById(stores.find((store) => store.node === node)?.entities ?? [], entity.id);
+  const { entities = [], copies } = stores.find((store) => store.node === node) ?? {};
+  const growth = findById(entities, entity.id);
   if (growth === undefined || growth.bytesPerDay === 0) return null;
   const { recordBytes, bytesPerDay, retentionDays } = growth;
   const disk = limits.find((limit) => limit.node === node && limit.resource === "disk");
   return {
     recordBytes,
     bytesPerYear: bytesPerDay * daysPerYear,
+    ...(copies !== undefined && { copies }),
     retainedBytes: retentionDays === null ? null : bytesPerDay * retentionDays,
     fullAfterDays: disk?.fullAfterDays ?? null,
   };

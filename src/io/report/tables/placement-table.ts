@@ -9,7 +9,13 @@ import {
 import type { Design, Entity } from "#src/core/design/document.ts";
 import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
 import type { DataReport, ReadReport } from "#src/core/results/data-report.ts";
-import type { EntityReport, HolderReport, Staleness, StoreFreshness } from "#src/core/results/entity-report.ts";
+import type {
+  EntityReport,
+  HolderGrowth,
+  HolderReport,
+  Staleness,
+  StoreFreshness,
+} from "#src/core/results/entity-report.ts";
 import {
   descending,
   excluding,
@@ -19,7 +25,7 @@ import {
   onlyItem,
   unique,
 } from "#src/core/util/collections.ts";
-import { NO_VALUE } from "#src/core/util/format.ts";
+import { formatCount, NO_VALUE } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
 import { type Blocks, caption, type RichCell, richCell, sizedTable } from "../document.ts";
@@ -107,7 +113,7 @@ function mergeSimilar(placements: readonly Placement[]): readonly (readonly Plac
       filledBy.type === "replication" ? filledBy.type : filledBy,
       [formatStaleness(staleness), "cause" in staleness && staleness.cause],
       [readers, role, shardKey, isAssumed],
-      growth && [formatGrowth(growth), describeDiskLimit(growth)],
+      growth && growthCell(growth),
     ]),
   );
   return [...groups.values()].flatMap((group) => (group.length < 3 ? group.map((each) => [each]) : [group]));
@@ -126,8 +132,13 @@ function placementRow(design: Design, data: DataReport, group: readonly Placemen
     Holds: holds,
     "Filled by": fillers.length > 1 ? "Replication" : filledBy.type === "not-checked" ? NO_VALUE : fillers.join(),
     Staleness: stalenessCell(design, data, group),
-    Growth: growth ? noted(formatGrowth(growth), describeDiskLimit(growth)) : "",
+    Growth: growth ? growthCell(growth) : "",
   };
+}
+
+function growthCell(growth: HolderGrowth): RichCell {
+  const copies = growth.copies !== undefined && `Includes ${formatCount(growth.copies)} copies`;
+  return noted(formatGrowth(growth), joinNonEmpty([copies, describeDiskLimit(growth)], ". "));
 }
 
 function stalenessCell(design: Design, { journeys }: DataReport, group: readonly Placement[]): RichCell {

@@ -154,6 +154,7 @@ function storedDataOf(
       diskBytes,
       missing,
       ...(hasEntities && { entities }),
+      ...(copies > 1 && { copies }),
     },
     growth: bytesPerDay === null ? null : { storedBytes, bytesPerDay, growthPerYear, retentionDays, entities },
     memoryBytes:
