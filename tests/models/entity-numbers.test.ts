@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
-import { describeNodeLoad } from "#src/analysis/metrics/text/lead-sentence.ts";
-import { describeShardQueries, inCallerRequests } from "#src/analysis/metrics/text/shard-queries.ts";
+import { describeNodeLoad, formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { describeShardQueries } from "#src/analysis/metrics/text/shard-queries.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
 import { otherRisks } from "#src/analysis/risks/other-risks.ts";
@@ -51,22 +51,49 @@ describe("a read that asks every shard", () => {
     const { design, report } = posts("8 shards, 2 read replicas");
     const replicas = required(findById(report.nodes, replicaSetId("posts-db")), "replicas");
     expect(describeReplicatedArrivals(design, report, replicas)).toMatch(/3,240.* each read once per shard/);
-    expect(describeShardQueries(design, report, "posts-db")).toMatch(/its replicas get 3,240\squeries\/s/);
+    expect(describeShardQueries(report, "posts-db")).toMatch(/its replicas get 3,240\squeries\/s/);
   });
 
   it.each(["8 shards", "8 shards, 2 read replicas", "8 shards, 2 read replicas, readFrom: both"])(
     "gives the load of %s in callers' requests",
     (settings) => {
-      const { design, report } = posts(settings);
+      const { report } = posts(settings);
       const row = required(findById(withReplicaLoads(report.nodes), "posts-db"), "database");
-      expect(describeNodeLoad(inCallerRequests(design, report, row))).toMatch(/^It gets 420\sreq\/s and can handle/);
+      expect(row.demandPerSecond).toBeCloseTo(420, 6);
+      expect(row.demandPerSecond / Number(row.capacityPerSecond)).toBeCloseTo(row.demandUtilization, 9);
+      expect(describeNodeLoad(row)).toMatch(/^It gets 420\sreq\/s and can handle/);
     },
   );
 
   it("names the shard queries of a database without replicas", () => {
-    const { design, report } = posts("8 shards");
-    expect(describeShardQueries(design, report, "posts-db")).toMatch(/it gets 3,220\squeries\/s/);
+    const { report } = posts("8 shards");
+    expect(describeShardQueries(report, "posts-db")).toMatch(/it gets 3,220\squeries\/s/);
   });
+
+  it("quotes one demand in requests if it overloads the database, and calls the other queries", () => {
+    const { design, report } = posts("8 shards", "journey Browse: reads Post by title 80000/s");
+    const lead = formatLead(design, report);
+    expect(lead).toMatch(/It gets 80,400\sreq\/s.* 643,000\squeries\/s.*\squeries\/s per instance/);
+    const risk = report.risks.find(({ rule, at }) => rule === "structure.saturated" && at[0] === "posts-db");
+    expect(risk?.impact).toMatch(/^Demand is 80,400\sreq\/s/);
+  });
+});
+
+it("says that a delay assumes a fixed overload if that overload holds back the traffic today", () => {
+  const impactWith = (capacity: number) =>
+    analyze(
+      `users writes 190/s -> api x2 ${capacity} rps each ~> jobs (queue) -> worker x2 100 rps each`,
+    ).report.risks.find(({ rule, at }) => rule === "node.above-safe-line" && at[0] === "worker")?.impact;
+  expect(impactWith(1000)).toMatch(/\. Requests queue for/);
+  expect(impactWith(50)).toMatch(/Once the design's overload is fixed, requests queue for/);
+});
+
+it("reports the copies that make one store grow faster than another", () => {
+  const { report } = posts("1 standby", "posts db ~> indexer -> search x3 (elasticsearch)", "search holds Post");
+  const growthAt = (id: string) => report.data.entities?.[0]?.holders.find(({ node }) => node === id)?.growth;
+  expect(growthAt("posts-db")?.copies).toBeUndefined();
+  expect(growthAt("search")?.copies).toBe(2);
+  expect(growthAt("search")?.bytesPerYear).toBeCloseTo(2 * Number(growthAt("posts-db")?.bytesPerYear), 0);
 });
 
 describe("the fix that moves a read to a holder without a key", () => {

@@ -27,7 +27,7 @@ const minBacklog = 100;
 export function liveAppearance(
   card: CardAppearance,
   live: LiveNode,
-  noun: DesignFacts["rateNoun"],
+  noun: DesignFacts["rateNoun"] | "queries",
   shards?: readonly ShardReport[],
 ): CardAppearance {
   const { errorRate } = live;

@@ -7,7 +7,9 @@ export interface NodeDemand {
   readonly state: ComponentState;
   /** The request rate if nothing ran short. Excludes what the user's own rate limits reject upstream. */
   readonly demandPerSecond: number;
-  /** The reads in that demand. Set only for a database's replicas. */
+  /** The requests behind that demand. Set only if it counts a query for each shard that a read asks. */
+  readonly requestsPerSecond?: number | undefined;
+  /** The reads in that demand, as requests. Set only for a database's replicas. */
   readonly readDemandPerSecond?: number;
   /** Demand divided by capacity, at the busiest instance. */
   readonly demandUtilization: number;
@@ -51,30 +53,46 @@ export interface NodeCanvasMetrics extends NodeLoad {
 
 /**
  * Merges each database's metrics with its replicas', because the canvas shows them as one node. The result has their
- * total request rate, the higher utilization, and the rate at which the busier one saturates.
+ * total request rate, the higher utilization, and the rate at which the busier one saturates. Both rates are in
+ * callers' requests, even if a request becomes a query for each shard.
  */
 export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): readonly Row[] {
   const replicaSets = new Map(
     rows.flatMap((row) => (row.readDemandPerSecond === undefined ? [] : [[row.id, row] as const])),
   );
-  if (replicaSets.size === 0) return rows;
+  if (replicaSets.size === 0 && !rows.some(countsShardQueries)) return rows;
   return rows.map((row) => {
     const replicas = replicaSets.get(replicaSetId(row.id));
-    if (replicas === undefined) return row;
+    const requests = row.requestsPerSecond ?? row.demandPerSecond;
+    if (replicas === undefined)
+      return countsShardQueries(row) && !replicaSets.has(row.id) ? inRequests(row, requests) : row;
     const busier = replicas.demandUtilization > row.demandUtilization ? replicas : row;
     const worse = [row, replicas].find(isOverloaded) ?? [row, replicas].find(isOverloadedOrBlocked) ?? busier;
-    const demandPerSecond = row.demandPerSecond + (replicas.readDemandPerSecond ?? 0);
     return {
-      ...busier,
+      ...inRequests(busier, requests + (replicas.readDemandPerSecond ?? 0)),
       ...("availability" in row && { availability: row.availability }),
       id: row.id,
       state: worse.state,
       ...(worse.blockedBy !== undefined && { blockedBy: worse.blockedBy }),
-      demandPerSecond,
-      capacityPerSecond:
-        busier.demandUtilization > 0 ? demandPerSecond / busier.demandUtilization : row.capacityPerSecond,
     };
   });
+}
+
+/** Restates a row's demand and capacity at the same utilization. */
+function inRequests<Row extends NodeLoad>(row: Row, demandPerSecond: number): Row {
+  const { demandUtilization } = row;
+  const capacityPerSecond = demandUtilization > 0 ? demandPerSecond / demandUtilization : row.capacityPerSecond;
+  return {
+    ...row,
+    demandPerSecond,
+    capacityPerSecond,
+    ...(countsShardQueries(row) && { requestsPerSecond: undefined }),
+  };
+}
+
+/** Whether a row's demand and capacity are in queries to single shards, rather than in requests. */
+export function countsShardQueries({ requestsPerSecond }: Pick<NodeDemand, "requestsPerSecond">): boolean {
+  return requestsPerSecond !== undefined;
 }
 
 /** Load per instance relative to the mean. */

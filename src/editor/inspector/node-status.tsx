@@ -1,6 +1,6 @@
 import type { JSX } from "react";
 import { describeNodeLoad } from "#src/analysis/metrics/text/lead-sentence.ts";
-import { describeShardQueries, inCallerRequests } from "#src/analysis/metrics/text/shard-queries.ts";
+import { describeShardQueries } from "#src/analysis/metrics/text/shard-queries.ts";
 import { describeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -20,11 +20,11 @@ export function NodeStatus({ id }: { readonly id: string }): JSX.Element | null 
   const limit = row.blockedBy === undefined && row.limitingResource;
   const readsPerSecond = findById(report.nodes, replicaSetId(id))?.readDemandPerSecond;
   const split = readsPerSecond ? ` Its replicas get ${formatRateOf(readsPerSecond, "reads")} of that traffic.` : "";
-  const queries = describeShardQueries(design, report, id);
+  const queries = describeShardQueries(report, id);
   return (
     <section className={styles["status"]} aria-label="Status" data-state={state}>
       <p>
-        {describeNodeLoad(inCallerRequests(design, report, row)) ?? `It gets ${rate}.`}
+        {describeNodeLoad(row) ?? `It gets ${rate}.`}
         {split}
         {queries && ` ${queries}`}
       </p>

@@ -15,13 +15,19 @@ import { limitDemandOf } from "./rate-limit-report.ts";
 
 export type DemandMetrics = Pick<
   NodeLoad,
-  "demandPerSecond" | "capacityPerSecond" | "demandUtilization" | "limitBasis" | "readDemandPerSecond"
+  | "demandPerSecond"
+  | "capacityPerSecond"
+  | "demandUtilization"
+  | "limitBasis"
+  | "readDemandPerSecond"
+  | "requestsPerSecond"
 >;
 
 /** Returns each node's rate, capacity, and utilization, by node index. */
 export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly DemandMetrics[] {
   const visits = visitsPerNode(compiled, demand);
   const operations = once(() => operationRates(compiled, demand));
+  const scattered = scatteredNodes(compiled, demand);
   return compiled.resolved.nodes.map((node) => {
     const visitsPerSecond = visits[node.index] ?? 0;
     const servers = serverDemandOf(compiled, demand, node.index);
@@ -38,8 +44,11 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
     const demandPerSecond = requested + earlyRejections(compiled, demand, node, visitsPerSecond);
     // The margin absorbs rounding if a preset has the same quota and capacity.
     const isLimitBinding = limit !== undefined && limit.capacityPerSecond <= capacity * (1 + rounding);
+    // A drawn shard gets one query per request, like any other component.
+    const hasShardQueries = scattered.has(node.index) && demandPerSecond > visitsPerSecond * (1 + rounding);
     return {
       demandPerSecond,
+      ...(hasShardQueries && { requestsPerSecond: visitsPerSecond }),
       capacityPerSecond: finiteOrNull(capacity),
       // Early rejections use no capacity.
       demandUtilization: resourceDemand(requested, capacity).utilization,
@@ -47,6 +56,14 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
       ...(isShardReplica(node) && { readDemandPerSecond: operations().reads[node.index] ?? 0 }),
     };
   });
+}
+
+/** Returns the indices of the nodes that get a read that asks every shard. */
+function scatteredNodes({ model }: CompiledDesign, { routines }: Demand): ReadonlySet<number> {
+  const reads = model.routines.filter(
+    ({ isScatter, edge }, index) => isScatter && edge === null && (routines[index]?.visitsPerSecond ?? 0) > 0,
+  );
+  return new Set(reads.map(({ node }) => node));
 }
 
 /** Returns the stations of a pooler's server pools, which limit it long before its CPU does. Empty for other nodes. */

@@ -46,7 +46,7 @@ import {
   verdictStatus,
 } from "./format-verdict.ts";
 import { describeOutcome } from "./outcome-text.ts";
-import { inCallerRequests } from "./shard-queries.ts";
+import { describeShardQueries } from "./shard-queries.ts";
 import { formatLimitingResource } from "./utilization-text.ts";
 
 /** The answer that the editor, the CLI, and the report open with. Each text is made of whole sentences. */
@@ -236,15 +236,13 @@ function describeReachedLimit(design: Design, cause: NodeHeadline): string {
 
 function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
   if (cause.limitBasis !== undefined) return describeReachedLimit(design, cause);
-  const row = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
-  const card = inCallerRequests(design, report, row);
+  const card = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
   const point = report.breakingLoads.find(({ node }) => node === cause.id);
   if (point?.edge != null && point.load <= report.load)
     return `It runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
   const load = saturates(card.demandUtilization) ? describeNodeLoad(card) : null;
-  return (
-    load ?? `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`
-  );
+  const queueing = `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`;
+  return joinNonEmpty([load ?? queueing, describeShardQueries(report, card.id)], " ");
 }
 
 /** A smaller imbalance disappears in the rounding of a capacity. */

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { countsShardQueries } from "#src/core/results/loads-report.ts";
 import { findById, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 
@@ -18,19 +19,14 @@ export function sentTo(design: Design, { edges }: Pick<HeadlineReport, "edges">,
   return sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? edge.demandPerSecond : 0));
 }
 
-/** Counts a store's demand in its callers' requests, if it includes a query for each shard that a read asks. */
-export function inCallerRequests(design: Design, report: HeadlineReport, row: NodeHeadline): NodeHeadline {
-  const sent = hasScatteredReads(report, row.id) ? sentTo(design, report, row.id) : 0;
-  return sent > 0 && row.demandPerSecond > minExcess * sent ? { ...row, demandPerSecond: sent } : row;
-}
-
-/** Gives the demand that `inCallerRequests` leaves out. Empty if no read asks several shards. */
-export function describeShardQueries(design: Design, report: HeadlineReport, id: string): string {
-  const [row, replicas] = [findById(report.nodes, id), findById(report.nodes, replicaSetId(id))];
-  if (replicas !== undefined && hasScatteredReads(report, replicas.id)) {
-    const queries = formatRateOf(replicas.demandPerSecond, "queries");
-    return `Counting each shard that a read asks and each replicated write, its replicas get ${queries}.`;
-  }
-  if (row === undefined || inCallerRequests(design, report, row) === row) return "";
-  return `Counting each shard that a read asks, it gets ${formatRateOf(row.demandPerSecond, "queries")}.`;
+/** Gives the queries behind the requests on a card. Empty if no read asks several shards. */
+export function describeShardQueries({ nodes }: HeadlineReport, id: string): string {
+  const [own, replicas] = [id, replicaSetId(id)].map((each) => findById(nodes, each));
+  const format = ({ demandPerSecond }: NodeHeadline): string => formatRateOf(demandPerSecond, "queries");
+  if (own === undefined) return "";
+  if (replicas === undefined)
+    return countsShardQueries(own) ? `Counting each shard that a read asks, it gets ${format(own)}.` : "";
+  if (![own, replicas].some(countsShardQueries)) return "";
+  const rates = `its primaries get ${format(own)}, and its replicas get ${format(replicas)}`;
+  return `Counting each shard that a read asks and each replicated write, ${rates}.`;
 }

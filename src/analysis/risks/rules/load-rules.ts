@@ -13,7 +13,7 @@ import { describeRedelivery, formatNameList } from "#src/core/component-api/rule
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { countsShardQueries, isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
@@ -145,9 +145,10 @@ function quotedLoadOf({ nodes }: AnalysisReport, node: NodeReport): NodeReport {
 
 function describeDemand(report: AnalysisReport, node: NodeReport): string {
   const quoted = quotedLoadOf(report, node);
-  const demand = formatRateOf(quoted.demandPerSecond);
+  const noun = countsShardQueries(quoted) ? "queries" : "req";
+  const demand = formatRateOf(quoted.demandPerSecond, noun);
   const utilization = formatUtilization(quoted.demandUtilization);
-  const capacity = formatRateOf(quoted.capacityPerSecond);
+  const capacity = formatRateOf(quoted.capacityPerSecond, noun);
   const hasReplicas = itemById(report.nodes, replicaSetId(ownerId(node.id))) !== undefined;
   const ownScope = ownerId(node.id) === node.id ? "the primary alone" : "the replicas alone";
   const scope = quoted === node ? ownScope : "the primary and its replicas";
@@ -230,7 +231,7 @@ export const rejects: StructuralRule = {
         const rejectedPerSecond = fraction * node.demandPerSecond;
         const effects = [
           ...describeCause(context, node),
-          `It rejects ${formatRateOf(rejectedPerSecond)}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
+          `It rejects ${formatRateOf(rejectedPerSecond, countsShardQueries(node) ? "queries" : "req")}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
           ...describeQueues(context, node),
         ];
         const { prevention, fix } = capacityRemedy(context, node);
@@ -284,13 +285,23 @@ export const highUtilization: StructuralRule = {
           waitMsP99: node.waitMs.p99,
           headroom: node.headroom,
         },
-        impact: `It runs at ${formatUtilization(node.demandUtilization)} utilization and saturates at ${formatLimit(node.headroom)} the current load. Requests queue for ${formatDurationMs(node.waitMs.mean)} on average and ${formatDurationMs(node.waitMs.p99)} at p99.`,
+        impact: `It runs at ${formatUtilization(node.demandUtilization)} utilization and saturates at ${formatLimit(node.headroom)} the current load. ${describeQueueing(context.design, node)}`,
         detection: `${nameOf(node.id)} exceeds ${formatPercent(utilizationTarget)} utilization for five minutes.`,
         response: `${scalingBlockerOf(design, node) === undefined ? "Add an instance" : "Reduce its load"} before the next peak.`,
         ...capacityRemedy(context, node),
       }));
   },
 };
+
+/** An overload can hold back traffic, so today's delay, which the tables show, can differ from this one. */
+function describeQueueing(design: DesignFacts, node: NodeReport): string {
+  const format = ({ waitMs }: NodeReport): string =>
+    `${formatDurationMs(waitMs.mean)} on average and ${formatDurationMs(waitMs.p99)} at p99`;
+  const today = itemById(design.nodes, node.id)?.today ?? node;
+  return format(today) === format(node)
+    ? `Requests queue for ${format(node)}.`
+    : `Once the design's overload is fixed, requests queue for ${format(node)}.`;
+}
 
 /** Traffic exceeds 70% of a rate limit. */
 export const nearRateLimit = nodeRule({

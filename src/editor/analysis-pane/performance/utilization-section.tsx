@@ -7,8 +7,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
+import { countsShardQueries, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
@@ -48,6 +49,7 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
       </PaneSection>
     );
   }
+  const scattered = rows.filter(countsShardQueries).map(({ id }) => nodeName(design, id));
   const table = dataTable(
     "Utilization by component",
     rows.map((row) => utilizationRow(design, row, columnSet)),
@@ -63,6 +65,11 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
       />
       {report.verdict.overloaded ? (
         <PaneNote>Rates, counts, and costs follow demand, so they include requests that an overload fails.</PaneNote>
+      ) : null}
+      {columnSet === "capacity" && scattered.length > 0 ? (
+        <PaneNote>
+          Demand and capacity count a query for each shard that a read asks at {joinWithAnd(scattered)}.
+        </PaneNote>
       ) : null}
       <div className={styles["footer"]}>
         <SegmentedControl label="Columns" value={columnSet} options={columnSets} onChange={setColumnSet} />
