@@ -86,6 +86,7 @@ const ignoredPaths = [
   /^risks\[\]\.(evidence\.|budgetShare$|priority$|trigger\.|fix\.|singlePointOfFailure\.)/,
   /(^|\.)exactness\.typicalErrorPercent$/,
   // No view links these numbers to an explanation.
+  /^nodes\[\]\.importance\./,
   /\.cutSets\[\]\.(copies\[\]\.)?probability$/,
   /\.closed\.(throughputPerSecond|bounds\.(balancedJob|asymptotic\.(responseMs|throughputPerSecond\.least)))/,
   /^nodes\[\]\.(offeredUtilization|unclippedUtilization|(completed|requests)PerSecond|cache\.(weighedR|r)eadsPerSecond)$/,
