@@ -11,6 +11,8 @@ import type { FixPrice } from "./added-cost.ts";
 /** One way to end the problem that the lead sentence names. The fixes of a design are alternatives. */
 export interface LeadFix extends FixPrice {
   readonly title: string;
+  /** Only the main change, which names a proposal. Defaults to the title. */
+  readonly shortTitle?: string;
   /** The solved result, without a final period: "60% utilization for API". */
   readonly outcome: string;
   /** Sentences about the other changes that it includes, and the problems that it leaves. Can be empty. */

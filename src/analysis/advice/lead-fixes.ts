@@ -72,6 +72,7 @@ function sloFixesWith(state: SolvedState, relief: ComponentFix): readonly LeadFi
   return fixes.map((fix) => ({
     ...fix,
     title: `${fix.title}, and ${inSentence(relief.title)}`,
+    shortTitle: fix.title,
     note: joinNonEmpty([relief.included, fix.note], " "),
     tradeOff: relief.tradeOff,
     monthlyCost: fix.monthlyCost === null ? null : fix.monthlyCost + (relief.monthlyCost ?? 0),
@@ -111,7 +112,7 @@ interface VerifiedFix extends Pick<LeadFix, "monthlyCost"> {
 }
 
 function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix | null {
-  const { type, title, note, tradeOff, edit } = relief;
+  const { type, title, shortTitle, note, tradeOff, edit } = relief;
   const { design, catalog, report: before } = state;
   const edits = [edit];
   const variant = variantAfter(state, edits);
@@ -131,7 +132,8 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
     const changed = required(variant, "variant").design;
     const notes = [note, describeRemaining(changed, after), ...runToEnd(describeWorsenedAnswers(state, changed))];
     const outcome = `${formatUtilization(utilization)} utilization for ${nodeName(design, node)}`;
-    return { title, outcome, note: joinNonEmpty(notes, " "), tradeOff, ...price, edits, included: note, passes };
+    const text = { title, shortTitle, outcome, note: joinNonEmpty(notes, " "), tradeOff };
+    return { ...text, ...price, edits, included: note, passes };
   }
   // Queued writes change what a response promises, so a lower price doesn't make them the first choice.
   // Nor does it for one larger stateless instance, which lacks the sizing policy's spare.

@@ -44,3 +44,12 @@ test("gives one instance count for a search index that a fix reads from and then
   const counts = `${relief?.title} ${relief?.note}`.matchAll(/(\d+) instances of (?:it|Search)/g);
   expect([...counts].map(([, count]) => Number(count))).toEqual([relief?.edit.nodeSettings?.["search"]?.["instances"]]);
 });
+
+test("the short title leaves out the changes to other components", () => {
+  const design = sketchFrom("users 1k/s -> api x2 100 rps each -> pricing service x2 200 rps each");
+  const analysis = unwrap(prepareAnalysis(design, catalog));
+  const state = { design, catalog, whatIfEffects: [], analysis, report: reportAt(analysis, 1) };
+  const [relief] = reliefsFor(state, "api", new VariantBudget(20), () => true);
+  expect(relief?.title).toMatch(/Pricing/);
+  expect(relief?.shortTitle).toMatch(/^Run \d+\sinstances of API$/);
+});

@@ -29,6 +29,8 @@ import { required } from "#src/core/util/required.ts";
 /** A remedy for one component, together with the remedies for every other overload. It isn't verified yet. */
 export interface Relief {
   readonly title: string;
+  /** Only the main change. */
+  readonly shortTitle: string;
   readonly type: RemedyType;
   /** A sentence that lists the changes that the title only summarizes. Can be empty. */
   readonly note: string;
@@ -92,6 +94,7 @@ function reliefOf(design: Design, fit: Fit, node: string): Relief {
   const title = joinWithAnd([main.title, ...clausesOf(own.slice(1)), ...ending]);
   return {
     ...fixOf(design, { title, apply: () => fit.design }),
+    shortTitle: main.title,
     type: main.type,
     note: isSummarized ? `Includes: ${clausesOf(others).join("; ")}.` : "",
     tradeOff: joinNonEmpty([main.tradeOff, ...main.assumptions], " "),

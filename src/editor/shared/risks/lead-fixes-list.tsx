@@ -69,6 +69,7 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
     // The button is about to disappear.
     pane?.focus({ preventScroll: true });
   }
+  const keep = (): boolean => keepEdit(session, fix.shortTitle ?? fix.title, applyLeadFix, { fix, load: 1 });
   const button = (
     <Button
       variant={isFirst ? "primary" : "default"}
@@ -100,7 +101,7 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
       </div>
       {canApply && (
         <span className={styles["actions"]}>
-          <KeepButton title={fix.title} onClick={() => keepEdit(session, fix.title, applyLeadFix, { fix, load: 1 })} />
+          <KeepButton title={fix.title} onClick={keep} />
           {action}
         </span>
       )}
