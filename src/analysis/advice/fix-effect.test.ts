@@ -3,6 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { computeFixEffect, type FixEffect } from "./fix-effect.ts";
 
 /** Sends 90 req/s to a 100 req/s service that calls a database. */
@@ -59,6 +60,14 @@ test("doesn't report a persisting risk as resolved or introduced", () => {
   expect(rules(effect.resolved)).toContain("structure.no-circuit-breaker");
   const other = effectOf(designWith({ standbys: 1 }), { nodeSettings: { api: { queueLimit: 1000 } } });
   expect([...other.resolved, ...other.introduced]).toEqual([]);
+});
+
+test("a missing timeout isn't new if the first timeout only moves it to another rule", () => {
+  const design = sketchFrom("users 90/s -> api -> redis, postgres");
+  const query = [...design.edges.values()].at(-1) ?? expect.unreachable();
+  const { after, introduced } = effectOf(design, { edgeSettings: { [query.id]: { timeoutMs: 5000 } } });
+  expect(rules(after.risks)).toContain("cache.partition");
+  expect(rules(introduced)).not.toContain("cache.partition");
 });
 
 test("returns an error if the edit is invalid", () => {

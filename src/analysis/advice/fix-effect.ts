@@ -1,7 +1,7 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { reportWithRows } from "#src/analysis/paths/service-reports.ts";
 import { incrementalReportAt } from "#src/analysis/report/full-report.ts";
-import { risksMissingFrom } from "#src/analysis/risks/diff-risks.ts";
+import { factsMissingFrom } from "#src/analysis/risks/diff-risks.ts";
 import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
 import { type Variant, variantOrProblems } from "#src/analysis/what-if/variant.ts";
@@ -47,8 +47,8 @@ export function* computeFixEffect(
   const before = yield* reportOf(original.value, 0);
   const after = yield* reportOf(edited.value, 1);
   return succeed({
-    resolved: risksMissingFrom(after.risks, openRisks(before.risks)),
-    introduced: risksMissingFrom(before.risks, openRisks(after.risks)),
+    resolved: factsMissingFrom(after.risks, openRisks(before.risks)),
+    introduced: factsMissingFrom(before.risks, openRisks(after.risks)),
     warnings: yield* describeWorsenedAnswers({ ...base, report: before }, edited.value.design),
     before,
     after,

@@ -19,3 +19,8 @@ export function isRestatedBy(risk: Risk, other: Risk): boolean {
     return risk.at[0] === other.at[0] && risk.severity === other.severity;
   return risk.topic === "timeouts" && other.topic === "timeouts" && risk.edges.some((id) => other.edges.includes(id));
 }
+
+/** Like `risksMissingFrom`, but also leaves out each risk that another rule reports in `known`. */
+export function factsMissingFrom(known: readonly Risk[], risks: readonly Risk[]): readonly Risk[] {
+  return risksMissingFrom(known, risks).filter((risk) => !known.some((other) => isRestatedBy(risk, other)));
+}
