@@ -38,7 +38,7 @@ test("facts and data come from the journeys, and the candidate's copy names no c
     "“Track order” must read records from “Checkout” and “Courier location”.",
   );
   // Nothing writes to this design's search index, and one of its databases has no replica.
-  expect(question.reference?.misses).toEqual(["no-loose-ends", "any-one-client-writes"]);
+  expect(question.reference?.misses).toEqual(["no-loose-ends", "any-one-journey", "any-one-client-writes"]);
   expect(JSON.stringify(takeHomeCopy(question))).not.toMatch(/redis|postgres|kafka|"route"/i);
 });
 
