@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
+import { componentState } from "#src/core/results/component-state.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -32,7 +33,8 @@ export function findUndersized({ design, report, sketch }: AnalyzedDesign, id: s
   )
     return null;
   const utilization = ((row.demandUtilization ?? 0) * sizedPerSecond) / capacityPerSecond;
-  if (utilization <= 1 || sizedPerSecond <= capacityPerSecond) return null;
+  const isOverloaded = componentState({ utilization }) === "overloaded";
+  if (!isOverloaded || sizedPerSecond <= capacityPerSecond) return null;
   return { demandPerSecond: row.demandPerSecond, capacityPerSecond, neededInstances: recommendInstances(utilization) };
 }
 
