@@ -184,7 +184,7 @@ describe("simulate", () => {
   test("prints a readable summary and escapes terminal control characters", () => {
     const { status, stdout } = simulate("shop.plimsoll.json", "--seconds", "30", "--scenario", "slow", "--load", "0.5");
     expect(status).toBe(0);
-    expect(stdout).toContain("Simulated 8 × 30 s with seed 1:");
+    expect(stdout).toContain("Simulated 8 runs of 30 s with seed 1 (");
     expect(stdout).toMatch(/buy +Mean .*agrees/);
     expect(stdout).toMatch(/api +Busy servers +42/);
     expect(stdout).toContain("Shop \\u001b[31m at");
