@@ -372,7 +372,8 @@ export function managedCacheCost(
   const minGigabytes = ramBytes === null ? use.instances * minCacheGigabytes : 0;
   const listed = {
     uses: [hoursOf("cache-memory", { value: Math.max(memoryBytes / bytesPerGigabyte, minGigabytes), unit: "GB" })],
-    explanation: "A managed cache is billed per GB-hour of memory, with a minimum of 3 GB per instance.",
+    explanation:
+      "A managed cache is billed per GB-hour. Its instances split the total cache memory, and each has at least 3 GB.",
   };
   return instanceCost(instance, use.instances, listed, unpricedUses(instance));
 }
