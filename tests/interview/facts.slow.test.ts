@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { edgesFrom } from "#src/core/design/queries.ts";
+import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { matchNodes } from "#src/features/interview/model/evaluation/match-nodes.ts";
@@ -26,11 +26,11 @@ async function analyze(question: Question, text?: string) {
 }
 
 test.each(withValues)("the facts of $id state every value that they set", (question) => {
-  for (const { says, settings = {}, networkMs = [], share } of valuesOf(question)) {
+  for (const { says, settings = {}, networkMs = [], share, fanOut } of valuesOf(question)) {
     const given = [...says.matchAll(/(\d[\d,]*(?:\.\d+)?)( s\b| minutes| per minute|%)?/g)].map(
       ([, digits = "", unit = ""]) => Number(digits.replaceAll(",", "")) * (unitFactors[unit] ?? 1),
     );
-    for (const value of [Object.values(settings), networkMs, share?.fraction ?? []].flat())
+    for (const value of [Object.values(settings), networkMs, share?.fraction ?? [], fanOut?.writes ?? []].flat())
       expect(given, says).toContainEqual(expect.closeTo(Number(value), 3));
   }
 });
@@ -82,4 +82,25 @@ test("adds shards instead of exceeding the given capacity of a server", async ()
   const [database] = matchNodes(await analyze(await questionOf("sharded-database"), text), ["@database"]);
   // Writes keep 2 servers busy and reads 0.8, which takes 4 at 70%.
   expect(database?.settings).toMatchObject({ capacityPerSecond: 15_000, shards: 4 });
+});
+
+test.each([
+  ["fanout worker -> feed redis", 40_000],
+  // Background writes to a single primary go in batches of 100.
+  ["fanout worker -> feed postgres", 400],
+  ["fanout worker -> feed redis: x50", 10_000],
+  ["fanout worker ~> jobs queue -> timeline writer -> feed redis", 40_000],
+  ["fanout worker ~> jobs queue: x200\njobs queue -> timeline writer -> feed redis", 40_000],
+])("fans a post out to the given followers once, unless the sketch gives a count: %j", async (fanOut, expected) => {
+  const store = fanOut.includes("feed redis") ? "feed redis" : "feed postgres";
+  const text = `"Readers" -> API gateway -> feed service, post service
+    feed service -> ${store}
+    "Other services" -> profile service -> profiles postgres
+    post service -> posts cassandra
+    post service ~> post events kafka -> fanout worker -> followers cassandra
+    ${fanOut}`;
+  const { design, report } = await analyze(await questionOf("social-feed"), text);
+  const ratesTo = (id: string) => edgesTo(design, id).map((edge) => itemById(report.edges, edge.id)?.demandPerSecond);
+  expect(ratesTo(store.replace(" ", "-"))).toEqual([expect.closeTo(4000), expect.closeTo(expected)]);
+  expect(ratesTo("followers-cassandra")).toEqual([expect.closeTo(200)]);
 });

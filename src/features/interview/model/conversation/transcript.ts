@@ -23,7 +23,7 @@ import { answerForTopic } from "../round/topics.ts";
 import { knownTopics } from "../steps/match-topics.ts";
 
 interface Line {
-  readonly speaker: "candidate" | "interviewer";
+  readonly speaker: "candidate" | "interviewer" | "automatic check";
   readonly text: string;
   /** Set on the feedback to an answer. */
   readonly verdict?: "right" | "wrong";
@@ -137,7 +137,9 @@ function answerLines(event: EventOf<"answered">, { questions }: Round, requireme
   if (isRight === null) return [given, fromInterviewer(question.by === candidate ? asked.worked : "")];
   const correction = `The answer: ${formatCorrectAnswer(asked)}. ${feedbackOn(asked, "right" in asked.answer ? asked.answer.right : null)}`;
   const text = joinNonEmpty([feedbackOn(asked, value), !isRight && correction.trim(), asked.worked, requirement], "\n");
-  return [given, { ...fromInterviewer(text), verdict: isRight ? "right" : "wrong", about: asked.about }];
+  // A person who asked the question didn't choose this feedback or its metrics.
+  const speaker = question.by === candidate ? "interviewer" : "automatic check";
+  return [given, { speaker, text, verdict: isRight ? "right" : "wrong", about: asked.about }];
 }
 
 /** The choice of an approach is otherwise shown only with its answer. */

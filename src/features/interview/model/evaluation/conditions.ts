@@ -18,6 +18,7 @@ import { entitiesOf } from "../questions/question-entities.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { defaultAdvice } from "./default-advice.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
+import { nameResized } from "./failures/describe-resizing.ts";
 import { findAssumedRate } from "./sketch/find-assumed-rate.ts";
 import { flawRules } from "./sketch/find-flaws.ts";
 
@@ -84,13 +85,9 @@ function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDe
   add("fresh", "data", "mid", "Reads meet their consistency requirements", isFresh);
   const keepsUp = none("target.latency-missed", "structure.saturated");
   const hasSlos = analyzed?.report.journeys.some(({ targets }) => targets.length > 0) ?? true;
-  add(
-    "in-time",
-    "scale",
-    "junior",
-    `No component is overloaded${hasSlos ? ", and every latency SLO is met" : ""}`,
-    keepsUp,
-  );
+  const resized = analyzed && nameResized(analyzed);
+  const noOverload = resized ? `After resizing ${resized}, no component is overloaded` : "No component is overloaded";
+  add("in-time", "scale", "junior", `${noOverload}${hasSlos ? ", and every latency SLO is met" : ""}`, keepsUp);
   // A sketch is sized to stay below the utilization target, and no question states that target.
   const hasHeadroom: Test = { type: "figure", figure: "utilization", parts: ["any"], atMost: utilizationTarget };
   if (!isSketch) add("room", "scale", "mid", "Every component is below the utilization target", hasHeadroom);

@@ -10,8 +10,7 @@ import { applySpec } from "./apply-spec.ts";
 import { conditionsOf, type EvaluatedCondition, evaluateCondition } from "./conditions.ts";
 import { type ActiveCurveball, evaluateRecovery } from "./evaluate-recovery.ts";
 import { type CheckResult, findUnconnectedJourney } from "./evaluate-test.ts";
-import { describeResizing } from "./failures/describe-resizing.ts";
-import { namesOf } from "./node-queries.ts";
+import { nameResized } from "./failures/describe-resizing.ts";
 import { findOverloadedNode } from "./overloaded-nodes.ts";
 import { findFairRisks, type Gap } from "./rank-gaps.ts";
 import type { SketchReading } from "./sketch-reading.ts";
@@ -84,8 +83,7 @@ function sketchHeadline(analyzed: AnalyzedDesign): string {
   const findSlow = (one: AnalyzedDesign) => missedSlos(one.report.verdict).find(({ type }) => type === "latency");
   const slow = findSlow(analyzed);
   if (slow !== undefined && findSlow(sketch?.atBest() ?? analyzed)) return `The ${formatSlo(design, slow)}.`;
-  const resized = [...design.nodes.keys()].filter((id) => describeResizing(analyzed, [id]) !== "");
-  if (resized.length > 0)
-    return `The design handles peak load only with more capacity for ${namesOf(design, resized)}.`;
+  const resized = nameResized(analyzed);
+  if (resized !== null) return `The design handles peak load only with more capacity for ${resized}.`;
   return "With its components sized to their load, the design handles peak load.";
 }

@@ -56,6 +56,8 @@ const factValues = recordOf({
   networkMs: optional(nonNegative),
   /** The most of a journey's traffic that each of them gets. */
   share: optional(recordOf({ journey: idSchema, fraction: nonNegative })),
+  /** The writes to the entity's stores that each of their jobs causes, such as one per follower. */
+  fanOut: optional(recordOf({ entity: idSchema, writes: nonNegative })),
 });
 const sets = optional(listOf(factValues, maxItems));
 const fact = optional(recordOf({ says: longText, keywords: optional(longText), isDecisive: optional(flag), sets }));

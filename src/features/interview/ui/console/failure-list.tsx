@@ -22,9 +22,10 @@ export function FailureList(): ReactElement {
   const open = findUnansweredQuestion(round);
   const nodeId = useSession(({ design, selectedNodes }) => [...selectedNodes].find((id) => design.nodes.has(id)));
   const listed = nextCurveballs(prompts?.curveballs ?? [], round, recording);
+  const instruction = prompts?.blocker ?? "Select any component to make it fail.";
   return (
     <>
-      <p>{isStale ? "Checking the diagram…" : (prompts?.blocker ?? "Select any component to make it fail.")}</p>
+      <p>{isStale ? "Checking the diagram. You can start a failure when the check finishes." : instruction}</p>
       {open && !isStale && <b role="status">Starting a failure withdraws the unanswered question: {open.text}</b>}
       {nodeId &&
         !isStale &&

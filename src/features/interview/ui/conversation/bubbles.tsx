@@ -14,9 +14,10 @@ interface BubbleProps {
 /** The viewer's own messages are on the right. */
 export function Bubble({ speaker = "interviewer", children }: BubbleProps): ReactElement {
   const isOwn = (useLog().by === candidate) === (speaker === "candidate");
+  const label = `${capitalize(speaker)}: `;
   return (
     <div className={styles["bubble"]} data-own={isOwn}>
-      <VisuallyHidden>{capitalize(speaker)}: </VisuallyHidden>
+      {speaker === "automatic check" ? <small>{label}</small> : <VisuallyHidden>{label}</VisuallyHidden>}
       {children}
     </div>
   );

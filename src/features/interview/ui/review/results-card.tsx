@@ -12,6 +12,7 @@ import styles from "./results-card.module.css";
 export function ResultsCard({ areas, partialAreas, basis, givenLevels }: InterviewSummary): ReactElement {
   const { by } = useLog();
   const others = givenLevels.filter((given) => given.by !== by);
+  const canRateEstimates = by !== candidate && areas.some(({ id, unassessed }) => id === "estimates" && unassessed > 0);
   return (
     <section className={styles["card"]} aria-label="Results">
       <h2>Results</h2>
@@ -21,6 +22,7 @@ export function ResultsCard({ areas, partialAreas, basis, givenLevels }: Intervi
         ))}
       </ul>
       <p>{basis}</p>
+      {canRateEstimates && <p>To rate an estimate given in chat or aloud, expand Estimates below and click its row.</p>}
       {others.map((given) => (
         <b key={given.by}>{formatGivenLevel(given)}</b>
       ))}

@@ -8,6 +8,7 @@ import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
+import { namesOf } from "../node-queries.ts";
 
 interface Undersized {
   readonly demandPerSecond: number;
@@ -50,6 +51,13 @@ export function describeResizing(analyzed: AnalyzedDesign, ids: Iterable<string>
   const counts =
     raised.length > 0 && `To handle normal peak load, the analysis raises the instances of ${joinWithAnd(raised)}.`;
   return joinNonEmpty([counts, ...distinctIds.map((id) => describeUndersized(analyzed, id))], " ");
+}
+
+/** Names the components whose typed size the analysis raised. Returns null if there are none. */
+export function nameResized(analyzed: AnalyzedDesign): string | null {
+  const { design } = analyzed;
+  const resized = [...design.nodes.keys()].filter((id) => describeResizing(analyzed, [id]) !== "");
+  return resized.length === 0 ? null : namesOf(design, resized);
 }
 
 function describeUndersized(analyzed: AnalyzedDesign, id: string): string {

@@ -5,19 +5,21 @@ import { factRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
-import { indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { idsOf, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Question } from "../../questions/question.ts";
 import type { SketchFacts } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";
 import { isIn } from "../node-queries.ts";
 import { type AssumedDesign, withValues } from "./assume-settings.ts";
+import { findFanOutWrites } from "./find-fan-out-writes.ts";
 import { offeredLoads } from "./size-components.ts";
 
 /** Sets the values that the question's facts state. Like its load, they replace what the candidate typed. */
 export function applyFacts(assumed: AssumedDesign, { facts }: Question, sketch: SketchFacts): AssumedDesign {
   let { design } = assumed;
-  for (const { parts, settings = {}, networkMs, share } of Object.values(facts).flatMap(({ sets = [] }) => sets)) {
+  for (const values of Object.values(facts).flatMap(({ sets = [] }) => sets)) {
+    const { parts, settings = {}, networkMs, share, fanOut } = values;
     const { capacityPerSecond: _capacity, concurrency: _concurrency, ...anySize } = settings;
     const matches = matchNodes({ design, sketch }, parts).flatMap(({ id }) => design.nodes.get(id) ?? []);
     for (const node of matches) {
@@ -29,6 +31,11 @@ export function applyFacts(assumed: AssumedDesign, { facts }: Question, sketch: 
       if (networkMs) design = withCalls(design, edgesFrom(design, node.id), (typed) => ({ networkMs, ...typed }));
       const journey = share && design.journeys.get(share.journey);
       if (journey) design = withMaxRate(design, node.id, share.fraction * journeyRatePerSecond(design, journey));
+    }
+    if (fanOut) {
+      // The drawn connections lack assumed settings, such as batches.
+      const writeIds = idsOf(findFanOutWrites(sketch, idsOf(matches), fanOut.entity));
+      design = scaleCalls(design, lookUpAll(design.edges, writeIds), fanOut.writes);
     }
   }
   for (const { edge, fraction } of sketch.confirmations?.rates ?? [])
