@@ -70,6 +70,17 @@ describe("a read that asks every shard", () => {
     expect(describeShardQueries(report, "posts-db")).toMatch(/it gets 3,220\squeries\/s/);
   });
 
+  it("calls the load after a cache outage queries", () => {
+    const { report } = analyze(
+      "users -> api -> redis",
+      "api -> posts db: on miss",
+      "posts db (8 shards) holds Post by user_id",
+      "journey Find: reads Post by tag 50000/s",
+    );
+    const risk = report.risks.find(({ title }) => title === "Redis outage overloads Posts DB");
+    expect(risk?.impact).toMatch(/would rise from [\d,]+\squeries\/s to [\d,]+\squeries\/s/);
+  });
+
   it("quotes one demand in requests if it overloads the database, and calls the other queries", () => {
     const { design, report } = posts("8 shards", "journey Browse: reads Post by title 80000/s");
     const lead = formatLead(design, report);

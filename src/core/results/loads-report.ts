@@ -95,6 +95,11 @@ export function countsShardQueries({ requestsPerSecond }: Pick<NodeDemand, "requ
   return requestsPerSecond !== undefined;
 }
 
+/** Returns the noun for a row's demand and capacity. */
+export function rateNounOf(row: Pick<NodeDemand, "requestsPerSecond">): "queries" | "req" {
+  return countsShardQueries(row) ? "queries" : "req";
+}
+
 /** Load per instance relative to the mean. */
 export interface InstanceImbalance {
   readonly busiestOverMean: number;

@@ -13,7 +13,7 @@ import { describeRedelivery, formatNameList } from "#src/core/component-api/rule
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { countsShardQueries, isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isOverloaded, rateNounOf, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
@@ -145,7 +145,7 @@ function quotedLoadOf({ nodes }: AnalysisReport, node: NodeReport): NodeReport {
 
 function describeDemand(report: AnalysisReport, node: NodeReport): string {
   const quoted = quotedLoadOf(report, node);
-  const noun = countsShardQueries(quoted) ? "queries" : "req";
+  const noun = rateNounOf(quoted);
   const demand = formatRateOf(quoted.demandPerSecond, noun);
   const utilization = formatUtilization(quoted.demandUtilization);
   const capacity = formatRateOf(quoted.capacityPerSecond, noun);
@@ -231,7 +231,7 @@ export const rejects: StructuralRule = {
         const rejectedPerSecond = fraction * node.demandPerSecond;
         const effects = [
           ...describeCause(context, node),
-          `It rejects ${formatRateOf(rejectedPerSecond, countsShardQueries(node) ? "queries" : "req")}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
+          `It rejects ${formatRateOf(rejectedPerSecond, rateNounOf(node))}, because ${describeRejection(node)}.${describeAbsorbedPeak(node)}`,
           ...describeQueues(context, node),
         ];
         const { prevention, fix } = capacityRemedy(context, node);

@@ -1,4 +1,5 @@
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { OutageFacts } from "./outage-facts.ts";
@@ -22,7 +23,7 @@ export function describeFailure(facts: OutageFacts): string {
   if (!kind.isContainer && metrics !== null && metrics.demandPerSecond >= minRate) {
     const subject =
       extent === "instance" && unitsActive * partitions > 1 ? "Together, the instances receive" : "It receives";
-    sentences.push(`${subject} ${formatRateOf(metrics.demandPerSecond)}.`);
+    sentences.push(`${subject} ${formatRateOf(metrics.demandPerSecond, rateNounOf(metrics))}.`);
   }
   return sentences.join(" ");
 }

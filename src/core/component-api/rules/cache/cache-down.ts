@@ -1,3 +1,4 @@
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import { formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
@@ -63,6 +64,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const others = overloaded.length - 1;
     const overloadedLabel = `${origin.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
     const { arrivalsPerSecond, utilization } = worst;
+    const formatLoad = (perSecond: number): string => formatRateOf(perSecond, rateNounOf(origin.metrics));
     return {
       title: `Losing all of ${node.name} overloads ${overloadedLabel}`,
       nodes: overloaded,
@@ -74,10 +76,10 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
         capacityPerSecond: without?.node(worst.id)?.capacityPerSecond ?? null,
         utilizationWithout: utilization,
       },
-      impact: `Load on ${origin.name} would rise from ${formatRateOf(origin.metrics.demandPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,
+      impact: `Load on ${origin.name} would rise from ${formatLoad(origin.metrics.demandPerSecond)} to ${formatLoad(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,
       detection: `${node.name} hit ratio below ${formatPercent(cache.hitRatio)}, and rising utilization on ${origin.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
-      prevention: `${hasSpare ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${origin.name} for ${formatRateOf(arrivalsPerSecond)}.`,
+      prevention: `${hasSpare ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${origin.name} for ${formatLoad(arrivalsPerSecond)}.`,
     };
   },
 };
