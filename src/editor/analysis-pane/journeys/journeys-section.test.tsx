@@ -4,6 +4,8 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
 import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { click, enter, expectText, find, pressUndo } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -109,4 +111,11 @@ test("a page loses its call to a deleted service", async () => {
   await waitFor(() => expect(callRate("App", "Gateway")).toBeCloseTo(10));
   await pressUndo();
   await waitFor(() => expect(callRate("App", "Gateway")).toBeCloseTo(20));
+});
+
+test("says why a service's row has no p99 during a simulation", async () => {
+  const { session } = await renderEditor(shop);
+  const ui = uiStore(session);
+  act(() => ui.set(playbackSlice, { ...ui.get(playbackSlice), run: 1 }));
+  expect(screen.getByText(/A simulation has no p99 per service/)).toBeVisible();
 });

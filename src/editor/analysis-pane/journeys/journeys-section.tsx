@@ -10,6 +10,7 @@ import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
 import { addJourneyFrom, findClient, findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
@@ -22,6 +23,8 @@ const maxLines = 6;
 
 const rateOf = ({ cells }: TrafficLine): number => sumBy(Object.values(cells), (cell) => cell.ratePerSecond);
 const idsIn = ({ cells }: TrafficLine): readonly string[] => Object.values(cells).flatMap(({ id }) => id ?? []);
+const isPartOfJourney = ({ cells }: TrafficLine): boolean =>
+  Object.values(cells).some(({ id, journey }) => id !== null && journey === null);
 
 /** Shows and edits the design's traffic. It doesn't need a report, so it works with hidden metrics. */
 export function JourneysSection(): ReactElement {
@@ -105,6 +108,9 @@ export function JourneysSection(): ReactElement {
 
 function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
   const isAtPeak = useSession(({ load }) => load === 1);
+  const isSimulating = useIsSimulating();
+  if (isSimulating && clients.some(({ lines }) => lines.some(isPartOfJourney)))
+    return <PaneNote>A simulation has no p99 per service. To measure a row, open it and give it a name.</PaneNote>;
   if (!isAtPeak) {
     const peak = formatRateOf(sumBy(clients, ({ totalPerSecond }) => totalPerSecond));
     return <PaneNote>Rates are at the peak load of {peak}. Latencies are at the load on the slider.</PaneNote>;
