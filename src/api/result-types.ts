@@ -53,6 +53,8 @@ export interface Analysis {
   readonly withScaling?: Pick<Analysis, "loadLimit" | "maxLoad"> & {
     /** The highest load that was checked. If nothing limits the design up to it, `loadLimit` is null. */
     readonly upToLoad: number;
+    /** An estimate of the first saturation above `upToLoad`. Set only if `loadLimit` is null. */
+    readonly nextSaturation?: { readonly node: string; readonly load: number };
     /** The components that more instances don't help, in the order that they saturate. */
     readonly breakingLoads: readonly { readonly node: string; readonly load: number }[];
   };

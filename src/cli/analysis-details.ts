@@ -5,7 +5,7 @@ import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.
 import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/analysis/metrics/cost-text.ts";
 import { costLineTitle, costOwnerName, formatCostLine } from "#src/analysis/metrics/definitions/cost-metrics.ts";
-import { nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
+import { formatInstancesNeeded, nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
 import { formatThroughput } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
 import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
@@ -66,12 +66,13 @@ function componentTable(design: Design, { nodes }: AnalysisReport): Blocks {
     .filter(({ capacityPerSecond }) => capacityPerSecond !== null)
     .map((node) => {
       const { cell, columns } = metricCells(nodeMetrics, node, { of: "node", id: node.id });
+      const instances = cell("instancesNeeded", { text: formatInstancesNeeded(node) });
       return {
         Component: nodeName(design, node.id),
         ...columns("demandPerSecond"),
         Utilization: cell("utilization", { text: formatNodeUtilization(design, node) }),
         ...columns("waitMs.mean", "residenceMs.p99", "headroom"),
-        "Instances for 70%": isVendorScaled(design.nodes.get(node.id)) ? NO_VALUE : cell("instancesNeeded"),
+        "Instances for 70%": isVendorScaled(design.nodes.get(node.id)) ? NO_VALUE : instances,
         ...columns("monthlyCost"),
         Limit: node.limitingResource ?? "",
       };

@@ -61,6 +61,7 @@ export function* searchScaledLimits(
 
   const [first] = breakingLoads;
   const saturation = first !== undefined && first.load <= upToLoad ? first : null;
+  const beyond = saturation === null && hasFinalMachines(sized) ? first : undefined;
   let loadLimit: LoadLimit | null = saturation && {
     load: saturation.load * BELOW_SATURATION,
     cause: "saturation",
@@ -81,7 +82,13 @@ export function* searchScaledLimits(
     loadLimit,
     maxLoad: saturation?.load ?? null,
     breakingLoads: saturation === null ? [] : breakingLoads,
+    ...(beyond && loadLimit === null && { nextSaturation: { node: beyond.node, load: beyond.load } }),
   };
+}
+
+/** A guessed machine stops growing at some higher load, so its component could saturate before any other. */
+function hasFinalMachines({ compiled }: SizedLimits): boolean {
+  return compiled.resolved.nodes.every(({ node }) => assumedMachineOf(node) === null);
 }
 
 const sizingLoadOf = ({ compiled }: SizedLimits): number => compiled.resolved.design.sizingLoad ?? 1;

@@ -78,6 +78,8 @@ export type Limits = Pick<AnalysisReport, "loadLimit" | "maxLoad" | "breakingLoa
 export interface ScaledLimits extends Limits {
   /** The highest load that was checked. If nothing limits the design up to it, `loadLimit` is null. */
   readonly upToLoad: number;
+  /** An estimate of the first saturation above `upToLoad`. Set only if `loadLimit` is null. */
+  readonly nextSaturation?: Pick<SaturationPointReport, "node" | "load">;
 }
 
 /** The resource that saturates: a node's servers, an outgoing edge's connection pool or bandwidth, or a rate limit. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { imbalanceMetrics } from "#src/analysis/metrics/definitions/imbalance-metrics.ts";
-import { nodeMetrics, workloadMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
+import { formatInstancesNeeded, nodeMetrics, workloadMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
 import { peakBacklogMetrics } from "#src/analysis/metrics/definitions/peak-backlog-metrics.ts";
 import { priorityMetrics, quotaMetrics } from "#src/analysis/metrics/definitions/priority-and-quota-metrics.ts";
 import { rateLimitMetrics } from "#src/analysis/metrics/definitions/rate-limit-metrics.ts";
@@ -79,10 +79,11 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   const hasInstances = !isVendorScaled(node);
   const metricIds = capacityMetricIds.filter((metric) => metric !== "instancesNeeded" || hasInstances);
   const keys = hasCapacity ? metricIds : basicMetricIds;
+  const texts = { instancesNeeded: formatInstancesNeeded(report) };
   return (
     <section className={styles["section"]}>
       <MetricGroup title={title ?? `Steady state at ${formatMultiple(load)} load`}>
-        {metricEntries(nodeMetrics, report, name, keys, { of: "node", id })}
+        {metricEntries(nodeMetrics, report, name, keys, { of: "node", id }, texts)}
         {renderOptionalMetrics(report, name, hasInstances)}
       </MetricGroup>
       <PriorityAndQuotaMetrics report={report} />

@@ -131,7 +131,7 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     shortTitle: "Instances for 70%",
     unit: "count",
     formula:
-      "instances × utilization / 70%, rounded up. Stream consumers get whole partitions, so they can need more. More instances don't relieve a primary database, a quota, a model's memory, a hot shard, or the writes that every replica applies. Memory, storage, and SLOs can require more, so use the planner before you remove instances.",
+      "instances × utilization / 70%, rounded up. Stream consumers get whole partitions, so they can need more. Fixes use the recommended count, which also covers uneven traffic and the failure of an instance or a zone. More instances don't relieve a primary database, a quota, a model's memory, a hot shard, or the writes that every replica applies. Memory, storage, and SLOs can require more, so use the planner before you remove instances.",
     exactness: trafficEquations,
   },
   availability: {
@@ -146,6 +146,13 @@ export const nodeMetrics = metricsOf<NodeReport>()({
   },
   monthlyCost: nodeCostMetric,
 });
+
+/** Adds the count that fixes use if it's higher, as in "13 (15 recommended)". */
+export function formatInstancesNeeded({ instancesNeeded, instancesRecommended = 0 }: NodeReport): string {
+  const needed = formatCount(instancesNeeded);
+  const needsMore = instancesNeeded !== null && instancesRecommended > instancesNeeded;
+  return needsMore ? `${needed} (${formatCount(instancesRecommended)} recommended)` : needed;
+}
 
 /** The node metrics that only the inspector shows. */
 export const workloadMetrics = metricsOf<NodeReport>()({

@@ -312,10 +312,17 @@ function roundsGuessDown(report: HeadlineReport, { target, unit, value }: Decidi
   return isSameRate && formatMaxThroughput(report) !== formatRateOf(value);
 }
 
+function describeNextSaturation(design: Design, report: HeadlineReport): string {
+  const next = report.withScaling?.nextSaturation;
+  if (next === undefined) return "";
+  return ` ${nodeName(design, ownerId(next.node))} saturates at about ${formatRateAtLoad(report, next.load)} in total.`;
+}
+
 function describeFirstLimit(design: Design, report: HeadlineReport, rate: string): string {
   if (isLimitPending(report)) return "Finding the first limit.";
   const checked = unlimitedUpTo(report);
-  if (checked !== null) return `With auto-sizing, there's no limit up to ${formatRateAtLoad(report, checked)}.`;
+  if (checked !== null)
+    return `With auto-sizing, there's no limit up to ${formatRateAtLoad(report, checked)}.${describeNextSaturation(design, report)}`;
   const { loadLimit } = limitsOf(report);
   if (loadLimit === null) return "No component limits its throughput.";
   const subject =
