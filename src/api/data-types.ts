@@ -86,6 +86,8 @@ export type Staleness =
         node: string;
         cause: "replication" | "consumer" | "batch" | "refresh" | "ttl";
         ms: number;
+        /** Set for a consumer that gets less than its demand, because of an overload upstream. */
+        isHeldBack?: true;
       }>[];
     }>
   | Readonly<{ type: "unbounded"; cause: "backlog" | "no-expiry" | "never-filled"; node: string }>

@@ -14,6 +14,8 @@ export interface StalenessDelay {
   readonly node: string;
   readonly cause: "replication" | "consumer" | "batch" | "refresh" | "ttl";
   readonly ms: number;
+  /** Set for a consumer that gets less than its demand, because of an overload upstream. */
+  readonly isHeldBack?: true;
 }
 
 /** How a store gets an entity. `node` is the primary, the consumer, or the writing service. */

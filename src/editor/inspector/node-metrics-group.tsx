@@ -53,8 +53,10 @@ function summarizeMetrics({ report, design }: SessionState, id: string): string 
   if (row === undefined) return null;
   if (!hasTraffic(design)) return "No traffic yet";
   if (row.capacityPerSecond === null) return formatRateOf(row.demandPerSecond);
+  const received = row.backlog?.receivedPerSecond;
+  const scope = received === undefined ? "" : ` at ${formatRateOf(received)}`;
   const latency =
-    row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}`;
+    row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}${scope}`;
   return `${capitalize(describeUtilization(design, row))}${latency}`;
 }
 

@@ -54,10 +54,12 @@ export function writeDelay(context: DelayContext, write: Visit): Staleness {
     const earlier = continues ? delays.pop() : undefined;
     const node = earlier !== undefined && hasConsumer ? earlier.node : step.edge.target.node.id;
     hasConsumer = (continues && hasConsumer) || step.edge.target.kind.role === "server";
+    const isHeldBack = earlier?.isHeldBack ?? report?.backlog?.receivedPerSecond !== undefined;
     delays.push({
       node,
       cause: "consumer",
       ms: (earlier?.ms ?? 0) + (peakMs ?? stepMs(context, step, steps[index + 1])),
+      ...(isHeldBack && { isHeldBack }),
     });
   }
   const [beforeLast, last] = delays.slice(-2);

@@ -1,7 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -75,7 +75,7 @@ export const designMetrics = {
     unit: "limit",
     read: (report) => limitsOf(report).maxLoad,
     formula:
-      "The highest multiple of peak load with every utilization below 100%: 1 / the highest utilization at peak load",
+      "The highest multiple of peak load with every utilization below 100%: 1 / the highest utilization at peak load, or less if a caller blocks on a busy dependency",
     substituted: (report, { design }): string => {
       const [bottleneck] = limitsOf(report).breakingLoads;
       if (bottleneck === undefined) return formatLoadLimit(design, report);
@@ -99,14 +99,40 @@ export const designMetrics = {
   },
 } satisfies MetricDefinitions<AnalysisReport>;
 
-export const saturationLoadMetric: MetricDefinition<AnalysisReport["breakingLoads"][number]> = {
+/** A smaller gap between a utilization and its saturation point doesn't show in two digits. */
+const utilizationTolerance = 0.005;
+
+/**
+ * Returns the blocked caller whose limit a point has, which can be the point itself. A dependency shares the limit of
+ * its first blocked caller, unless its own utilization already explains that limit.
+ */
+function blockedCallerOf(point: SaturationPointReport, report: AnalysisReport): SaturationPointReport | undefined {
+  if (point.waitsFor !== undefined) return point;
+  const utilization = findById(report.nodes, point.node)?.demandUtilization ?? 0;
+  if (Math.abs(utilization - report.load / point.load) < utilizationTolerance) return undefined;
+  return [...limitsOf(report).breakingLoads, ...report.breakingLoads].find(({ waitsFor }) => waitsFor === point.node);
+}
+
+const blockingModel = approximation(
+  "Little's law for the caller, with its dependency's queueing delay",
+  "Lazowska et al. 1984, ch. 3 and 5",
+);
+
+export const saturationLoadMetric: MetricDefinition<SaturationPointReport> = {
   title: "saturation load",
   shortTitle: "Saturates at",
   unit: "limit",
   read: ({ load }) => load,
-  formula:
-    "1 / utilization at peak load, if all journeys scale together and nothing upstream limits or delays their requests",
-  substituted: (bottleneck, { design }) =>
-    `${formatLimit(bottleneck.load, { digits: 3 })} = 1 / ${formatPercent(1 / bottleneck.load)} utilization of ${formatLimitingResource(design, bottleneck) ?? "servers"}`,
-  exactness: utilizationLaw,
+  formula: (point, { report }) =>
+    blockedCallerOf(point, report) === undefined
+      ? "1 / utilization at peak load, if all journeys scale together and nothing upstream limits or delays their requests"
+      : "The load at which a caller runs out of threads or connections. Its calls slow down as their dependency gets busier, so this can be below 1 / utilization for both",
+  substituted: (point, { design, report }) => {
+    const load = formatLimit(point.load, { digits: 3 });
+    const caller = blockedCallerOf(point, report);
+    if (caller?.waitsFor !== undefined)
+      return `At ${load}, ${nodeName(design, caller.node)} saturates by waiting for ${nodeName(design, caller.waitsFor)}`;
+    return `${load} = 1 / ${formatPercent(1 / point.load)} utilization of ${formatLimitingResource(design, point) ?? "servers"}`;
+  },
+  exactness: (point, report) => (blockedCallerOf(point, report) === undefined ? utilizationLaw : blockingModel),
 };

@@ -77,8 +77,9 @@ const delayTerms = {
   ttl: "TTL of",
 };
 
-function describeDelay(design: Design, { node, cause, ms }: StalenessDelay): string {
-  return `${formatAge(ms)} ${delayTerms[cause]} ${nodeName(design, node)}`;
+function describeDelay(design: Design, { node, cause, ms, isHeldBack }: StalenessDelay): string {
+  const scope = isHeldBack ? " while an overload upstream holds back messages" : "";
+  return `${formatAge(ms)} ${delayTerms[cause]} ${nodeName(design, node)}${scope}`;
 }
 
 /** Names what puts data in a store: "Indexer", "Cache misses", "Replication from Orders DB". */

@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isThrottled } from "#src/core/results/loads-report.ts";
+import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type {
   Coverage,
   FailingTimeout,
@@ -14,7 +14,7 @@ import type {
   Verdict,
 } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -204,11 +204,27 @@ export function describeUnprocessed(design: Design, { verdict, nodes }: Headline
   const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
   if (worst === undefined) return null;
   const [name, rate] = [nodeName(design, worst.node), formatRateOf(worst.perSecond, "messages")];
-  const cause = limitOfConsumer(itemById(nodes, worst.node));
+  const consumer = itemById(nodes, worst.node);
+  const cause = limitOfConsumer(consumer);
   const reason = cause === undefined ? "" : `, because ${nodeName(design, cause)} can't keep up`;
-  return worst.outcome === "backlog"
-    ? `The backlog for ${name} grows by ${rate}${reason}.`
-    : `${rate} for ${name} are ${worst.outcome}${reason}.`;
+  if (worst.outcome !== "backlog") return `${rate} for ${name} are ${worst.outcome}${reason}.`;
+  const received = consumer?.backlog?.receivedPerSecond;
+  const sentences = [
+    `The backlog for ${name} grows by ${rate}${reason}.`,
+    isStarved(consumer, itemById(nodes, cause)) && `${name} waits so long for each call that it almost stops.`,
+    received !== undefined && `Only ${formatRateOf(received, "messages")} get past an overload upstream.`,
+  ];
+  return joinNonEmpty(sentences, " ");
+}
+
+/** A consumer has almost stopped if at least this fraction of its messages stays in the backlog. */
+const starvedFraction = 0.99;
+
+/** Other callers keep adding to a dependency's queue, but a consumer's few threads can't, so it loses its turn. */
+function isStarved(consumer: NodeHeadline | undefined, cause: NodeHeadline | undefined): boolean {
+  if (!consumer?.backlog || cause === undefined || !isOverloaded(cause) || cause.limitBasis !== undefined) return false;
+  const { growthPerSecond, receivedPerSecond = consumer.demandPerSecond } = consumer.backlog;
+  return consumer.blockedBy === cause.id && growthPerSecond >= starvedFraction * receivedPerSecond;
 }
 
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "Unstable". */

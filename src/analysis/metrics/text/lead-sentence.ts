@@ -12,7 +12,7 @@ import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-re
 import { isThrottled, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { Overload } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
+import { excluding, findById, idsOf, joinNonEmpty, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { hasDefaultLimit } from "../assumed-limits.ts";
@@ -179,12 +179,15 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
     !cause.limitBasis &&
     `${formatTimeout(design, timeout)}, so even the requests that it handles fail${retries}.`;
   const first = others.find((id) => id === bottleneckOf(report) && !saturatesFirst(report, node));
+  const missing = journeysMissingSlos(report.verdict, overload);
   const notes = [
     others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
     first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
+    describeOtherMisses(design, report, node, missing),
   ];
-  const missing = journeysMissingSlos(report.verdict, overload).map((id) => journeyName(design, id));
-  const misses = missing.length === 1 ? `${missing[0]} misses its SLO` : `${missing.length} journeys miss their SLOs`;
+  const [only = ""] = missing;
+  const misses =
+    missing.length === 1 ? `${journeyName(design, only)} misses its SLO` : `${missing.length} journeys miss their SLOs`;
   const subject = `${nodeName(design, node)} is overloaded`;
   const title = missing.length === 0 ? `${subject}.` : `${subject}, so ${misses}.`;
   const effect = report.journeys.some((journey) => isFailing(report.verdict, journey))
@@ -199,6 +202,21 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
     note: joinNonEmpty(notes, " "),
     node,
   };
+}
+
+/** The title counts only the journeys that its own component affects. */
+function describeOtherMisses(
+  design: Design,
+  { verdict }: HeadlineReport,
+  node: string,
+  counted: readonly string[],
+): string | null {
+  const others = verdict.overloads?.filter((overload) => ownerId(overload.node) !== node) ?? [];
+  const missing = unique(others.flatMap((overload) => journeysMissingSlos(verdict, overload)));
+  const names = excluding(missing, counted).map((id) => journeyName(design, id));
+  if (names.length === 0) return null;
+  const misses = names.length === 1 ? "misses its SLO" : "miss their SLOs";
+  return `${formatNameList(names, 2)} ${misses} because of another overload.`;
 }
 
 /** The SLOs that the user set lead if they're met, and only default quotas that slow no request are exceeded. */

@@ -18,6 +18,10 @@ export function describeUtilization(design: Design, demand: Demand): string {
   return `${formatNodeUtilization(design, demand)}${demand.blockedBy === undefined ? " utilization" : ""}`;
 }
 
+/** For a table of an overloaded design that shows a delay beside a utilization. */
+export const heldBackTrafficNote =
+  "Utilization counts all demand, but delays count only the traffic that gets past an overload.";
+
 export type LoadState = "ok" | "near" | "over";
 
 const loadStates: Readonly<Record<ComponentState, LoadState>> = {

@@ -2,7 +2,11 @@ import { type ReactNode, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { replicatedShards } from "#src/analysis/compile/resolve/replica-topology.ts";
 import { nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
+import {
+  formatNodeUtilization,
+  heldBackTrafficNote,
+  loadStateOf,
+} from "#src/analysis/metrics/text/utilization-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
@@ -66,6 +70,7 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
       {report.verdict.overloaded ? (
         <PaneNote>Rates, counts, and costs follow demand, so they include requests that an overload fails.</PaneNote>
       ) : null}
+      {columnSet === "queueing" && report.verdict.overloaded ? <PaneNote>{heldBackTrafficNote}</PaneNote> : null}
       {columnSet === "capacity" && scattered.length > 0 ? (
         <PaneNote>
           Demand and capacity count a query for each shard that a read asks at {joinWithAnd(scattered)}.

@@ -8,6 +8,7 @@ import {
 } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { formatThroughput, limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { isVendorScaled, saturatingResource } from "#src/analysis/metrics/text/resource-text.ts";
+import { heldBackTrafficNote } from "#src/analysis/metrics/text/utilization-text.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -73,6 +74,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     ...caption(
       // The verdict already names the load limit.
       ...describeBottlenecks(design, report, shown.length, false),
+      report.verdict.overloaded && shown.some(({ row }) => row.p99Ms !== null) ? heldBackTrafficNote : "",
       shown.some(({ row }) => row.needed !== "")
         ? `The needed instances keep utilization within ${formatUtilization(utilizationTarget)}, and include any spares for a failure.`
         : "",

@@ -163,9 +163,10 @@ function stalenessCell(design: Design, { journeys }: DataReport, group: readonly
 
 /** A single delay would only repeat the row's other cells. */
 function describeCause(design: Design, staleness: Staleness): string {
-  const { node = "", cause } = ("delays" in staleness && onlyItem(staleness.delays)) || {};
+  const { node = "", cause, isHeldBack } = ("delays" in staleness && onlyItem(staleness.delays)) || {};
   if (cause === "ttl") return `Writes don't invalidate ${nodeName(design, node)}, so its TTL applies`;
-  return cause === "consumer" || cause === "replication" ? "" : explainStaleness(design, staleness);
+  const isObvious = (cause === "consumer" && !isHeldBack) || cause === "replication";
+  return isObvious ? "" : explainStaleness(design, staleness);
 }
 
 const noted = (text: string, note: string): RichCell => (note === "" ? { text } : { text, note, inlineNote: note });

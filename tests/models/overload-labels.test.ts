@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { solveWithoutRisks } from "#src/api/solved-state.ts";
+import { placementTable } from "#src/io/report/tables/placement-table.ts";
+import { sketchFrom } from "../support/sketches.ts";
+
+const solveText = (text: string) => solveWithoutRisks(sketchFrom(text), {}, { pathsOf: [], isBrief: true });
+
+const sharedIndex = (readsPerSecond: number): string => `agents reads ${readsPerSecond}/s -> search x6 (elasticsearch)
+  writers writes 160/s ~> jobs (queue) -> indexer x4 (worker) -> search`;
+
+const behindApi = (apiCapacity: number, workerCapacity: number): string =>
+  `users writes 1000/s -> api (service) x1 ${apiCapacity} rps each ~> sqs -> loader (worker) x1 ${workerCapacity} rps each`;
+
+test("says that a consumer almost stops if other callers use all of its dependency's capacity", () => {
+  const { design, report } = solveText(sharedIndex(2400));
+  expect(formatLead(design, report)).toMatch(/grows by 160\smessages\/s, .* Indexer waits so long .* almost stops/);
+});
+
+test("explains a saturation load by the caller that blocks first", () => {
+  const { design, report } = solveText(sharedIndex(1600));
+  for (const id of ["search", "indexer"]) {
+    const explanation = explainMetric({ design, report, catalog }, { of: "breaking-load", id, figure: "load" });
+    expect(explanation?.substituted).toMatch(/^At [\d.]+×, Indexer saturates by waiting for Search$/);
+    expect(explanation?.exactness.kind).toBe("approximation");
+  }
+});
+
+test("gives the rate behind a backlog if an overload holds back messages", () => {
+  const { design, report } = solveText(behindApi(500, 100));
+  expect(formatLead(design, report)).toMatch(/grows by 400\smessages\/s\. Only 500\smessages\/s get past an overload/);
+});
+
+test.each([
+  [500, true],
+  [5000, false],
+])("labels a staleness only if an overload holds back messages (capacity %d)", (capacity, isLabeled) => {
+  const { design, report } = solveText(`${behindApi(capacity, 5000)} -> s3`);
+  const table = JSON.stringify(placementTable(design, report.data));
+  expect(table.includes("through Loader while an overload upstream holds back messages")).toBe(isLabeled);
+});
+
+test("names the journey that only another overload affects", () => {
+  const { design, report } = solveText(`journey Buy: 5000/s p99 < 1s { users -> api (service) x1 1000 rps each }
+    journey Find: 200/s p99 < 1s { agents -> portal (service) x1 100 rps each }`);
+  expect(formatLead(design, report)).toMatch(
+    /so Buy misses its SLO\. .* Find misses its SLO because of another overload/,
+  );
+});
