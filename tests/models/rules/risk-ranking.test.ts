@@ -242,3 +242,19 @@ it("says that a working set has outgrown the memory, and not that the database i
   const risk = report.risks.find(({ rule }) => rule === "structure.data-outgrows-memory") ?? expect.unreachable();
   expect(`${risk.title}. ${summarizeRisk(risk)}`).toMatch(/has outgrown its memory\. .* needs more memory/);
 });
+
+it.each([
+  [["j"], "db shard outage fails 25% of requests"],
+  [["j", "k"], "db shard outage fails 25% of j"],
+])("doesn't say that a partial outage fails all requests if the journeys %j have no rates", (ids, title) => {
+  const { risks } = reportOf({
+    nodes: [client, ["api", "service", { instances: 1 }], ["db", "relational-database", { shards: 4 }]],
+    edges: [
+      ["client", "api"],
+      ["api", "db"],
+    ],
+    journeys: ids.map((id) => ({ id, source: "client" })),
+  }).report;
+  const titles = risks.filter(isSinglePoint).map((risk) => risk.title);
+  expect(titles.toSorted()).toEqual(["api outage fails all requests", title]);
+});

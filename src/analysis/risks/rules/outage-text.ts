@@ -5,7 +5,7 @@ import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-a
 import { formatDowntime, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDown, outcomeOf, sharesOf, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { findById, maxOf } from "#src/core/util/collections.ts";
+import { findById, maxOf, minOf } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -36,6 +36,12 @@ export function worstFailedFraction(design: Journeys, outage: OutageImpact): num
   return maxOf(requested, ({ outcome }) => sharesOf(outcome).failed, 0);
 }
 
+/** Returns the fraction of requests that fail with any traffic mix. */
+function leastFailedFraction(design: Journeys, failing: readonly JourneyFacts[]): number {
+  const outcomes = design.journeys.map(({ id }) => findById(failing, id)?.outcome);
+  return minOf(outcomes, (outcome) => (outcome ? sharesOf(outcome).failed : 0), 1);
+}
+
 function formatFailures({ name, outcome }: JourneyFacts): string {
   return isDown(outcome) ? name : `${formatShare(sharesOf(outcome).failed)} of ${name}`;
 }
@@ -47,7 +53,9 @@ export function formatFailureTitle(design: Journeys, name: string, outage: Outag
   const used = design.journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0);
   const total = sumOutcomes(used.map((journey) => (findById(failing, journey.id) ?? journey).outcome));
   const offered = requestRateOf(design);
-  const fraction = offered === 0 ? 1 : sharesOf(total).failed;
+  const fraction = offered === 0 ? leastFailedFraction(design, failing) : sharesOf(total).failed;
+  // Without rates, the percentage of all requests is unknown unless they all fail.
+  const statesTotal = fraction >= (offered === 0 ? 1 : minTitleFraction);
   // A nightly job is named only if nothing busier fails.
   const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
   const journeys = busy.length > 0 ? busy : failing;
@@ -58,10 +66,10 @@ export function formatFailureTitle(design: Journeys, name: string, outage: Outag
   const down = journeys.filter(({ outcome }) => isDown(outcome));
   if (down.length > 0 && down.length < design.journeys.length) {
     const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : listNames(down);
-    const failsOthers = journeys.length > down.length && fraction >= minTitleFraction;
+    const failsOthers = journeys.length > down.length && statesTotal;
     return failsOthers ? `${subject} takes down ${listed}, and ${overall}` : `${subject} takes down ${listed}`;
   }
-  const namesJourney = journeys.length === 1 || fraction < minTitleFraction;
+  const namesJourney = journeys.length === 1 || !statesTotal;
   return namesJourney ? `${subject} fails ${formatFailures(worst)}` : `${subject} ${overall}`;
 }
 
