@@ -27,10 +27,10 @@ function analyze(posts: string) {
   const analyzed = required(analyzeRequest({ design, question, spec }), "analysis");
   const conditions = evaluateConditions(analyzed, question, spec, "senior");
   const resultOf = (id: string) => conditions.find((condition) => condition.id === id)?.result;
-  return { analyzed, resultOf, failures: prepareCurveballs(analyzed, question) };
+  return { analyzed, conditions, resultOf, failures: prepareCurveballs(analyzed, question) };
 }
 
-const { analyzed, resultOf, failures } = analyze("Posts postgres with a standby");
+const { analyzed, conditions, resultOf, failures } = analyze("Posts postgres with a standby");
 const failureOf = (id: string) => failures.find(({ curveball }) => curveball.id === id);
 
 test("a typed single database is a single point of failure, despite its cache and another database's standby", () => {
@@ -41,6 +41,13 @@ test("the verdict on load names a typed single instance that's too small, and th
   expect(evaluationHeadline(analyzed)).toContain("only with more capacity for Ranking service");
   expect(resultOf("in-time")?.found).toMatch(/Ranking service gets 4,000.req\/s.* 2,000.req\/s\. It needs 4 instances/);
   expect(resultOf("any-one-feed")?.advice).toContain("Run 4 instances of Ranking service");
+});
+
+test("the title of the condition on load says that it assumes a resize", () => {
+  expect(conditions.find(({ id }) => id === "in-time")).toMatchObject({
+    says: "After resizing Ranking service, no component is overloaded, and every latency SLO is met",
+    result: { holds: true },
+  });
 });
 
 test("the condition and the failure both report the feeds that fail without the profile database", () => {

@@ -38,8 +38,12 @@ test.each([
   ["host", "automatic check"],
 ])("attributes the feedback on a question from the %s's browser to the %s", (by, speaker) => {
   const answer = { type: "choice", options: ["It works", "It fails"], right: [1] } as const;
-  const asked = { ...proseQuestion("outage", "What happens?"), answer, worked: "600 req/s fail." };
-  const recording = appendSteps(started, { type: "asked", asked }, { type: "answered", asked: asked.id, value: [1] });
+  const question = { ...proseQuestion("outage", "What happens?"), answer, worked: "600 req/s fail." };
+  const recording = appendSteps(
+    started,
+    { type: "asked", asked: question },
+    { type: "answered", asked: question.id, value: [1] },
+  );
   const events = recording.events.map((event) => (event.type === "asked" ? { ...event, by } : event));
   expect(transcriptOf({ ...recording, events }).at(-1)).toMatchObject({ speaker, verdict: "right" });
 });
