@@ -118,14 +118,16 @@ describe("displayed utilization", () => {
   it("measures held-back demand at the busiest instance", () => {
     const [heldBack, direct] = [300, 30_000].map(
       (capacityPerSecond) =>
-        analyzeSketch("users 6000/s -> web x1 -> nlb -> api x4", { web: { capacityPerSecond } }).shown["api"],
+        analyzeSketch("users 6000/s -> web x1 -> lb (policy: hash) -> api x4", { web: { capacityPerSecond } }).shown[
+          "api"
+        ],
     );
     expect([heldBack, direct]).toEqual(["83%, near", "83%, near"]);
   });
 
   it("doesn't depend on the name of a component behind a hash ring", () => {
     const [first, second] = ["api", "prod-api"].map(
-      (name) => analyzeSketch(`users 6000/s -> nlb -> ${name} x4`).report,
+      (name) => analyzeSketch(`users 6000/s -> lb (policy: hash) -> ${name} x4`).report,
     );
     expect(first?.nodes[2]?.imbalance?.busiestOverMean).toBeGreaterThan(1);
     expect(second?.maxLoad).toBe(first?.maxLoad);

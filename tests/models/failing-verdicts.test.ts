@@ -277,6 +277,8 @@ it("says that neither of two overloads is first if they saturate together", () =
 
 it("says that a capacity is that of the busiest instance if the load is uneven", () => {
   const detailOf = (router: string) => viewsOf(sketchFrom(`users 30000/s -> ${router} -> api x8`)).lead.detail;
-  expect(detailOf("nlb")).toContain("before its busiest instance saturates, or 16,000 with all of them busy.");
+  expect(detailOf("lb (policy: hash)")).toContain(
+    "before its busiest instance saturates, or 16,000 with all of them busy.",
+  );
   expect(detailOf("alb")).toContain("handles about 16,000.");
 });
