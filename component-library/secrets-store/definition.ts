@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { leaderElection, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -7,7 +8,7 @@ import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { commonSlas, parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
@@ -66,11 +67,20 @@ export default defineKind({
   rateLimit: rateLimitOf,
   quorum: ({ members }) => majorityOf(members),
   ...leaderElection,
+  // Without a leader, any instance can serve a request.
+  reliability: (config) =>
+    config.members === 1
+      ? parallelReliability(config, "Estimate: two crashes per instance per year.", commonSlas)
+      : leaderElection.reliability(config),
+  caption: (config) =>
+    config.members === 1 ? formatUnits(config.instances, "instance") : leaderElection.caption(config),
   // biome-ignore format: a table
   presets: [
     preset("hashicorp-vault-3-members", "HashiCorp Vault, 3 members", {}, defined("Uses the default settings.")),
     preset("hashicorp-vault-5-members", "HashiCorp Vault, 5 members", { members: 5 },
       defined("Five members with default settings.")),
+    preset("hardware-security-module", "Hardware security module", { members: 1 },
+      estimate("Each device serves requests by itself, with no leader. The speed is the type's default.")),
     preset("aws-secrets-manager", "AWS Secrets Manager",
       { ...managedStore, rateLimitPerSecond: 10_000, burst: 1000, promisedAvailability: 0.999 },
       published("AWS Secrets Manager allows 10,000 reads/s since March 2025. The 50 ms latency is an estimate.", "vendor", "2025-03")),

@@ -48,7 +48,8 @@ export const platformNames: NameRows = {
     ),
   ],
   "secrets-store": [
-    nouns("secrets store, secret store, !secrets, HSM, key management service"),
+    nouns("secrets store, secret store, !secrets, key management service"),
+    nouns("HSM, hardware security module", "Hardware security module"),
     products("Vault, OpenBao, Conjur", "HashiCorp Vault, 3 members"),
     products("KMS", "AWS KMS"),
     products("Key Vault", "Azure Key Vault"),
