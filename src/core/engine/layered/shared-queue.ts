@@ -22,6 +22,8 @@ interface PoolStates {
 const MAX_ITERATIONS = 24;
 const TOLERANCE = 1e-10;
 const MIN_ODDS = 1e-100;
+/** A Poisson term this many standard deviations below the mean is less than 1e-30 of the largest. */
+const NEGLIGIBLE_DEVIATIONS = 12;
 
 /**
  * One queue with exponential servers, shared by fixed-rate (open) traffic and several pools of blocking callers. Each
@@ -221,13 +223,17 @@ interface MixedStationMetrics {
  * @param openLoad mean number of servers that open traffic occupies, less than `servers`
  */
 function solveMixedStation(servers: number, openLoad: number, maxCount: number): MixedStationMetrics {
-  const { terms, sums } = exponentialSeries(openLoad, servers);
+  // An unlimited resource has millions of servers, so skip the terms that are too small to affect a sum.
+  const lowestUsed = Math.min(openLoad, servers - maxCount - 1);
+  const skipped = Math.max(0, Math.floor(lowestUsed - NEGLIGIBLE_DEVIATIONS * Math.sqrt(openLoad)));
+  const last = servers - skipped;
+  const { terms, sums } = exponentialSeries(openLoad, last, skipped);
   const [busy, waitProbability] = [new Float64Array(maxCount + 1), new Float64Array(maxCount + 1)];
   let [logAllBusy, previousLogTotal] = [Number.NEGATIVE_INFINITY, 0];
   for (let count = 0; count <= maxCount; count++) {
     logAllBusy =
-      logSum(logAt(terms, servers - count), logAllBusy + Math.log(count / servers)) - Math.log1p(-openLoad / servers);
-    const logTotal = logSum(logAt(sums, servers - count - 1), logAllBusy);
+      logSum(logAt(terms, last - count), logAllBusy + Math.log(count / servers)) - Math.log1p(-openLoad / servers);
+    const logTotal = logSum(logAt(sums, last - count - 1), logAllBusy);
     busy[count] = count > 0 ? count * Math.exp(previousLogTotal - logTotal) : 0;
     waitProbability[count] = Math.exp(logAllBusy - logTotal);
     previousLogTotal = logTotal;
@@ -235,11 +241,14 @@ function solveMixedStation(servers: number, openLoad: number, maxCount: number):
   return { busy, waitProbability };
 }
 
-/** Returns the logarithms of xⁿ/n! and of its partial sums, for n up to `maxCount`. */
-function exponentialSeries(x: number, maxCount: number): { terms: Float64Array; sums: Float64Array } {
+/**
+ * Returns the logarithms of xⁿ/n! and of its partial sums, for n from `first` to `first + maxCount`, relative to the
+ * first term.
+ */
+function exponentialSeries(x: number, maxCount: number, first = 0): { terms: Float64Array; sums: Float64Array } {
   const [terms, sums] = [new Float64Array(maxCount + 1), new Float64Array(maxCount + 1)];
   for (let n = 1; n <= maxCount; n++) {
-    terms[n] = logAt(terms, n - 1) + Math.log(x / n);
+    terms[n] = logAt(terms, n - 1) + Math.log(x / (first + n));
     sums[n] = logSum(logAt(sums, n - 1), logAt(terms, n));
   }
   return { terms, sums };
