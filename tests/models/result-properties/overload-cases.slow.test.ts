@@ -99,3 +99,14 @@ test("solves a quota whose first rejection ends a long sequence of calls", () =>
   expect(report.isUnsolved).toBeUndefined();
   expect(findById(report.nodes, "log-stream")?.completedPerSecond).toBeCloseTo(8000, 0);
 });
+
+test.each([14, 15])("a blocking consumer gets the capacity that other callers leave at %d× load", (load) => {
+  const design = required(findById(reviewedDesigns, "rag-assistant"), "design").open();
+  const report = fullReportAt(variantOf(design, 1).analysis, catalog, load);
+  // The index handles 500 req/s. Chat sends 20 req/s at peak, and each of the chunker's jobs makes 10 calls.
+  expect(findById(report.nodes, "chunker")?.completedPerSecond).toBeCloseTo((500 - 20 * load) / 10, 1);
+  // Two simulations of 120 s at 15× give chat a mean latency of 3.39 s.
+  const chat = required(findById(report.journeys, "employees-reads"), "journey");
+  expect(chat.outcome?.okPerSecond).toBeCloseTo(chat.offeredPerSecond, 3);
+  expect((chat.latencyMs?.mean ?? 0) / 3390).toBeCloseTo(1, 1);
+});

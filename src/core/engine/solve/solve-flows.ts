@@ -18,7 +18,8 @@ import { computeNextConditions, initialConditions } from "./update-outcome-proba
 
 /** The iteration has converged when no outcome probability changes by more than this value. */
 const TOLERANCE = 1e-9;
-const MAX_ROUNDS = 400;
+/** Reaching the smallest step size takes about 100 rounds, and a pool's search then needs 400 more to find a jump. */
+const MAX_ROUNDS = 600;
 /**
  * Iteration limit for each guess of how many calls the circuit breakers admit. Needing more means that the guess is
  * near an abrupt change in traffic.
@@ -97,6 +98,11 @@ export function unthrottledFlows(prepared: PreparedModel, load: number): SolvedF
   };
 }
 
+/** Whether a pool blocks on components that call it back. */
+export function blocksInCycle({ steps }: PreparedModel, station: number): boolean {
+  return steps.some(({ isCyclic, blockingStations }) => isCyclic && blockingStations.includes(station));
+}
+
 /** Solves the request rates as if every circuit breaker admitted all calls. */
 function solveWithClosedBreakers(prepared: PreparedModel, load: number): SolvedFlows {
   const iterated = iterateFlows(prepared, load, null, { isPatient: false });
@@ -119,7 +125,9 @@ function iterateFlows(
 ): SolvedFlows {
   const { model, graph } = prepared;
   const conditions = initialConditions(prepared, admitted);
-  const admissions = prepared.stations.map((usage) => (usage.holds.length > 0 ? new PoolAdmissionSearch() : null));
+  const admissions = prepared.stations.map((usage, station) =>
+    usage.holds.length > 0 ? new PoolAdmissionSearch(blocksInCycle(prepared, station)) : null,
+  );
   let traffic =
     admitted === null ? scaleTraffic(prepared.unthrottled, load) : solveTraffic(model, graph, conditions, load);
   let evaluation = new Evaluation(prepared, traffic, conditions).run();

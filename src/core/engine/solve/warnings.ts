@@ -2,7 +2,7 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import type { StationResult } from "../model/solution.ts";
 import { computeStormFlows, isAmplified } from "./limits/retry-stability.ts";
 import type { PreparedModel } from "./prepared-model.ts";
-import type { SolvedFlows } from "./solve-flows.ts";
+import { blocksInCycle, type SolvedFlows } from "./solve-flows.ts";
 
 /** Returns user-facing warnings about iterations that didn't converge and about metastable states. */
 export function collectWarnings(
@@ -42,8 +42,7 @@ function convergenceWarnings(prepared: PreparedModel, flows: SolvedFlows): reado
   }
   for (const station of flows.deadlockedStations) {
     // A pool also completes nothing if other callers overload its dependency. That overload has its own risk.
-    if (!prepared.steps.some(({ isCyclic, blockingStations }) => isCyclic && blockingStations.includes(station)))
-      continue;
+    if (!blocksInCycle(prepared, station)) continue;
     const node = nameOf(prepared, prepared.model.stations[station]);
     warnings.push(`${node} can deadlock above the throughput shown because it blocks on components that call it back.`);
   }
