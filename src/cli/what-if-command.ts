@@ -53,7 +53,7 @@ export async function printWhatIf(file: string, options: WhatIfCommandOptions): 
 /** Returns true if the outcome is bad. */
 function printAnswer(design: Design, options: WhatIfCommandOptions): boolean {
   const { json, load, scenario } = options;
-  tuneV8ForShortRun({ isFullReport: false });
+  tuneV8ForShortRun({ limitsHeap: false });
   const answered = withProgress("Steps computed", answerDesign(design, options));
   const { answer } = answered;
   const subject = formatSubject(design, load, scenario);
