@@ -12,11 +12,12 @@ export function closureOf(roots, importsOf) {
 }
 
 /**
- * Merges the modules of the home page and the editor into a few chunks. By default, each module that a lazy view also
- * imports gets its own chunk, and each chunk costs the main thread more than 1 ms to load.
+ * Merges the modules and styles of the home page, the editor, and the analysis worker into a few chunks. By default,
+ * each module that a lazy view also imports gets its own chunk. Each chunk costs the main thread more than 1 ms to
+ * load, repeats the names that it imports, and compresses worse than a larger one.
  *
- * Modules share a chunk only if the same pages and workers import them, so a worker never loads DOM code, and chunks
- * have no import cycles.
+ * Modules share a chunk only if the same groups of pages and workers import them, so a worker never loads DOM code, and
+ * chunks have no import cycles. Each additional group can double the number of chunks.
  * @returns {import("vite").Plugin}
  */
 export function startupChunks() {
@@ -45,26 +46,35 @@ export function startupChunks() {
 
       const page = findModule("index.html");
       const application = findModule("app/application.tsx");
-      const home = closureOf([application], staticImports);
-      const editor = closureOf([findModule("app/editor-screen.tsx")], staticImports);
+      const editor = findModule("app/editor-screen.tsx");
+      const analysisWorker = findModule("app/workers/analysis.worker.ts");
+      const analysis = closureOf([analysisWorker], staticImports);
+      const startup = closureOf([application, editor, analysisWorker], staticImports);
+
+      const fallbackPages = allImports(findModule("app/main.ts")).filter((id) => id !== application);
       const entries = ids.filter((id) => modules.get(id)?.isEntry && id !== page);
-      const otherRoots = [...entries, ...allImports(findModule("app/main.ts")).filter((id) => id !== application)];
-      const otherClosures = [
+      // Only these workers need the text parser, so the others and the embedded page don't load it.
+      const smallEntries = entries.filter((id) => !/\/(?:import|interview)\.worker\.ts$/.test(id));
+      const groups = [
         closureOf([page], staticImports),
-        ...otherRoots.flatMap((id) => [closureOf([id], staticImports), closureOf([id], allImports)]),
+        closureOf(fallbackPages, allImports),
+        closureOf([application], staticImports),
+        analysis,
+        closureOf(smallEntries, staticImports),
+        closureOf(entries, allImports),
       ];
-      // Merging modules with styles would reorder CSS rules. Radix has one index module, which hides the widgets that
-      // each screen uses.
+      // A worker can't preload, so its dynamic imports stay in its own chunk, which `preloadLists` finds by name.
+      const workerLoaders = [...analysis].filter((id) => modules.get(id)?.dynamicallyImportedIds.length);
       const unmerged = closureOf(
-        ids.filter((id) => /\.css$|\/node_modules\/@radix-ui\//.test(id)),
+        [application, editor, analysisWorker, ...workerLoaders],
         (id) => modules.get(id)?.importers ?? [],
       );
 
       /** @type {Map<string, string>} */
       const namesByImporters = new Map();
       for (const id of ids) {
-        if (unmerged.has(id) || !(home.has(id) || editor.has(id))) continue;
-        const key = [home, ...otherClosures].map((closure) => closure.has(id)).join();
+        if (unmerged.has(id) || !startup.has(id)) continue;
+        const key = groups.map((group) => group.has(id)).join();
         const name = namesByImporters.get(key) ?? `startup${namesByImporters.size}`;
         namesByImporters.set(key, name);
         chunkNames.set(id, name);

@@ -71,6 +71,16 @@ test("the page and its workers share one catalog, and the editor doesn't load th
   expect(closureOf(chunks, editor)).not.toContain(kernel);
 });
 
+test("the analysis worker loads no code that needs a document", async ({ request }) => {
+  const chunks = await readChunks(request);
+  const worker = [...chunks.keys()].filter((path) => path.includes("/analysis.worker-"));
+  expect(worker).toHaveLength(1);
+  // Vite preloads the files that `__vite__mapDeps` lists by adding elements to the document.
+  const pageOnly = /__vite__mapDeps|react\.transitional\.element/;
+  const paths = [...closureOf(chunks, worker)];
+  expect(paths.filter((path) => pageOnly.test(chunks.get(path)?.text ?? ""))).toEqual([]);
+});
+
 test("the recovery page loads no application code", async ({ page, request }) => {
   const chunks = await readChunks(request);
   const requested: Chunk[] = [];
