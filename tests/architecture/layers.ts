@@ -134,7 +134,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "component-views",
-    files: /^src\/editor\/shared\/kind-(?:assets\.ts|icon\.tsx)$/,
+    files: /^src\/editor\/shared\/(?:kind-assets\.ts|kind-icon\.tsx|load-kind-page\.ts)$/,
     mayImport: ["util", "component-api", "component-types", "catalog", "widgets"],
     packages: ["react"],
   },

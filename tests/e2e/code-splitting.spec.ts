@@ -17,6 +17,7 @@ const lazyFeatures = [
   { what: "the on-call exercise", words: "Reveal root cause" },
   { what: "the interview list", words: "Your interviews" },
   { what: "the rubric", words: "but doesn't read prose" },
+  { what: "the list of component pages", words: "component-library/cache/README.md" },
   { what: "a template", words: "Follow a link" },
 ] as const;
 

@@ -3,7 +3,7 @@ import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
-import { loadKindPage } from "#src/editor/shared/kind-assets.ts";
+import { loadKindPage } from "#src/editor/shared/load-kind-page.ts";
 import prose from "#src/editor/shared/markdown-view.module.css";
 import { MarkdownView } from "#src/editor/shared/markdown-view.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";

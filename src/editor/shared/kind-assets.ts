@@ -4,11 +4,6 @@ import { icons } from "#library/icons.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { iconFromSvg } from "./kind-icon.tsx";
 
-const readmes = import.meta.glob<string>("../../../component-library/*/README.md", {
-  query: "?raw",
-  import: "default",
-});
-
 export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: number }>> = mapValues(icons, (svg) =>
   iconFromSvg(svg),
 );
@@ -17,9 +12,4 @@ export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: numb
 export function renderKindIcon(kind: string, size = 16): ReactElement | undefined {
   const Icon = kindIcons.get(kind);
   return Icon && createElement(Icon, { size });
-}
-
-/** Loads a component type's README as Markdown. Returns null if the type doesn't exist. */
-export async function loadKindPage(kindId: string): Promise<string | null> {
-  return (await readmes[`../../../component-library/${kindId}/README.md`]?.()) ?? null;
 }

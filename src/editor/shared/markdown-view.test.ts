@@ -2,7 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { loadKindPage } from "./kind-assets.ts";
+import { loadKindPage } from "./load-kind-page.ts";
 import { MarkdownView } from "./markdown-view.tsx";
 
 const render = (source: string): string =>
