@@ -46,8 +46,6 @@ function countedUnit(amounts: Amounts, node: DesignNode, preset: Settings | null
   const states = (pattern: RegExp): boolean => amounts.facts?.some(({ key }) => pattern.test(key)) === true;
   if (amounts.instances === undefined || states(/^(?:members|standbys|shards|replicas)/i)) return null;
   const settings = { ...presetForNode(node), ...preset, ...userSettings(node) };
-  // Two members can't outvote a failure, so a pair of registries isn't one majority group.
-  if (amounts.instances === 2 && !/^(?:consensus|document)-store$/.test(node.kind)) return null;
   if (Number(kindDirectory.numberOf(node.kind, preset ?? presetForNode(node) ?? {}, "members")) > 1) return "members";
   const hasTopology = (amounts.shards ?? amounts.partitions ?? amounts.standbys ?? amounts.replicas) !== undefined;
   const isSharded = Number(settings["shards"]) > 1 || "instances" in userSettings(node);
