@@ -169,7 +169,7 @@ export function downAppearance(card: CardAppearance): CardAppearance {
 }
 
 /** A slow rate uses a longer period, such as "36 req/h". */
-export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateNoun"] | "queries"): CardMetric {
+export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateNoun"]): CardMetric {
   if (ratePerSecond > 0 && ratePerSecond * secondsPerDay < 1) return { value: "<1", label: `${noun}/day` };
   const [value = "", period = "s"] = formatRate(ratePerSecond).split("/");
   return { value, label: `${noun}/${period}` };

@@ -4,10 +4,8 @@ import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { countsShardQueries } from "#src/core/results/loads-report.ts";
 import { getOrCreate, mapValues, totalsBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 
@@ -75,8 +73,6 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
 export interface ReportFacts {
   readonly hitRatio?: number;
   readonly shards?: readonly ShardReport[];
-  /** Set if a simulation counts a query for each shard that a read asks, instead of the requests. */
-  readonly liveNoun?: "queries";
 }
 
 export function reportFactsOf(report: HeadlineReport, id: string): ReportFacts | undefined {
@@ -86,8 +82,6 @@ export function reportFactsOf(report: HeadlineReport, id: string): ReportFacts |
 const collectReportFacts = memoize(({ nodes, data }: HeadlineReport): ReadonlyMap<string, ReportFacts> => {
   const facts = new Map<string, ReportFacts>();
   for (const { id, cache } of nodes) if (cache !== undefined) facts.set(id, { hitRatio: cache.hitRatio });
-  for (const id of nodes.filter(countsShardQueries).map((node) => ownerId(node.id)))
-    facts.set(id, { ...facts.get(id), liveNoun: "queries" });
   for (const { perShard } of data.sharding) {
     for (const id of new Set(perShard.map(({ node }) => node)))
       facts.set(id, { ...facts.get(id), shards: perShard.filter(({ node }) => node === id) });

@@ -27,7 +27,7 @@ const minBacklog = 100;
 export function liveAppearance(
   card: CardAppearance,
   live: LiveNode,
-  noun: DesignFacts["rateNoun"] | "queries",
+  noun: DesignFacts["rateNoun"],
   shards?: readonly ShardReport[],
 ): CardAppearance {
   const { errorRate } = live;

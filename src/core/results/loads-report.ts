@@ -7,7 +7,7 @@ export interface NodeDemand {
   readonly state: ComponentState;
   /** The request rate if nothing ran short. Excludes what the user's own rate limits reject upstream. */
   readonly demandPerSecond: number;
-  /** The requests behind that demand. Set only if it counts a query for each shard that a read asks. */
+  /** The requests behind that demand. Set only if it counts a query for each replica or shard that serves one. */
   readonly requestsPerSecond?: number | undefined;
   /** The reads in that demand, as requests. Set only for a database's replicas. */
   readonly readDemandPerSecond?: number;
@@ -54,18 +54,17 @@ export interface NodeCanvasMetrics extends NodeLoad {
 /**
  * Merges each database's metrics with its replicas', because the canvas shows them as one node. The result has their
  * total request rate, the higher utilization, and the rate at which the busier one saturates. Both rates are in
- * callers' requests, even if a request becomes a query for each shard.
+ * callers' requests, even if a request becomes a query for each replica or shard.
  */
 export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): readonly Row[] {
   const replicaSets = new Map(
     rows.flatMap((row) => (row.readDemandPerSecond === undefined ? [] : [[row.id, row] as const])),
   );
-  if (replicaSets.size === 0 && !rows.some(countsShardQueries)) return rows;
+  if (replicaSets.size === 0 && !rows.some(countsQueries)) return rows;
   return rows.map((row) => {
     const replicas = replicaSets.get(replicaSetId(row.id));
     const requests = row.requestsPerSecond ?? row.demandPerSecond;
-    if (replicas === undefined)
-      return countsShardQueries(row) && !replicaSets.has(row.id) ? inRequests(row, requests) : row;
+    if (replicas === undefined) return countsQueries(row) && !replicaSets.has(row.id) ? inRequests(row, requests) : row;
     const busier = replicas.demandUtilization > row.demandUtilization ? replicas : row;
     const worse = [row, replicas].find(isOverloaded) ?? [row, replicas].find(isOverloadedOrBlocked) ?? busier;
     return {
@@ -86,18 +85,18 @@ function inRequests<Row extends NodeLoad>(row: Row, demandPerSecond: number): Ro
     ...row,
     demandPerSecond,
     capacityPerSecond,
-    ...(countsShardQueries(row) && { requestsPerSecond: undefined }),
+    ...(countsQueries(row) && { requestsPerSecond: undefined }),
   };
 }
 
-/** Whether a row's demand and capacity are in queries to single shards, rather than in requests. */
-export function countsShardQueries({ requestsPerSecond }: Pick<NodeDemand, "requestsPerSecond">): boolean {
+/** Whether a row's demand and capacity are in queries to single replicas or shards, rather than in requests. */
+export function countsQueries({ requestsPerSecond }: Pick<NodeDemand, "requestsPerSecond">): boolean {
   return requestsPerSecond !== undefined;
 }
 
 /** Returns the noun for a row's demand and capacity. */
 export function rateNounOf(row: Pick<NodeDemand, "requestsPerSecond">): "queries" | "req" {
-  return countsShardQueries(row) ? "queries" : "req";
+  return countsQueries(row) ? "queries" : "req";
 }
 
 /** Load per instance relative to the mean. */

@@ -12,6 +12,7 @@ import { outgoingEdges, type ResolvedNode } from "../resolve/resolved-design.ts"
 import { operationRates } from "./operation-rates.ts";
 import { injectedErrorRate, quotaReports } from "./priority-quota-reports.ts";
 import { limitDemandOf } from "./rate-limit-report.ts";
+import { fansOutToInstances } from "./server-arrivals.ts";
 
 export type DemandMetrics = Pick<
   NodeLoad,
@@ -44,11 +45,13 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
     const demandPerSecond = requested + earlyRejections(compiled, demand, node, visitsPerSecond);
     // The margin absorbs rounding if a preset has the same quota and capacity.
     const isLimitBinding = limit !== undefined && limit.capacityPerSecond <= capacity * (1 + rounding);
-    // A drawn shard gets one query per request, like any other component.
-    const hasShardQueries = scattered.has(node.index) && demandPerSecond > visitsPerSecond * (1 + rounding);
+    // `readDemandPerSecond` already leaves out the writes that a database's replicas apply.
+    const isFannedOut =
+      demandPerSecond > visitsPerSecond * (1 + rounding) &&
+      (isShardReplica(node) ? scattered.has(node.index) : fansOutToInstances(compiled, node.index));
     return {
       demandPerSecond,
-      ...(hasShardQueries && { requestsPerSecond: visitsPerSecond }),
+      ...(isFannedOut && { requestsPerSecond: visitsPerSecond }),
       capacityPerSecond: finiteOrNull(capacity),
       // Early rejections use no capacity.
       demandUtilization: resourceDemand(requested, capacity).utilization,

@@ -18,7 +18,7 @@ import type {
 } from "#src/core/results/simulation-report.ts";
 import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import { fansOutToInstances, skipsServers } from "./server-arrivals.ts";
+import { fansOutToInstances, skipsServers } from "../results/server-arrivals.ts";
 import { byCause } from "./simulation-series.ts";
 
 const unknown: Measured = { value: null, halfWidth95: null };

@@ -18,7 +18,7 @@ import type { CompiledDesign } from "../compile-design.ts";
 import { limitBasisOf } from "../demand.ts";
 import { maxRateOf } from "../link/rate-limits.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
-import { skipsServers } from "./server-arrivals.ts";
+import { skipsServers } from "../results/server-arrivals.ts";
 import { slowFractions } from "./slow-fractions.ts";
 
 /** Returns the nonzero values by failure cause. `valueAt` takes an index into `failureCauses`. */

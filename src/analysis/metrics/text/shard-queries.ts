@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { countsShardQueries } from "#src/core/results/loads-report.ts";
+import { countsQueries } from "#src/core/results/loads-report.ts";
 import { findById, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 
@@ -19,14 +19,14 @@ export function sentTo(design: Design, { edges }: Pick<HeadlineReport, "edges">,
   return sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? edge.demandPerSecond : 0));
 }
 
-/** Gives the queries behind the requests on a card. Empty if no read asks several shards. */
+/** Gives the queries behind the requests on a card. Empty if each request is one query. */
 export function describeShardQueries({ nodes }: HeadlineReport, id: string): string {
   const [own, replicas] = [id, replicaSetId(id)].map((each) => findById(nodes, each));
   const format = ({ demandPerSecond }: NodeHeadline): string => formatRateOf(demandPerSecond, "queries");
   if (own === undefined) return "";
   if (replicas === undefined)
-    return countsShardQueries(own) ? `Counting each shard that a read asks, it gets ${format(own)}.` : "";
-  if (![own, replicas].some(countsShardQueries)) return "";
+    return countsQueries(own) ? `Counting each replica or shard that serves a request, it gets ${format(own)}.` : "";
+  if (![own, replicas].some(countsQueries)) return "";
   const rates = `its primaries get ${format(own)}, and its replicas get ${format(replicas)}`;
-  return `Counting each shard that a read asks and each replicated write, ${rates}.`;
+  return `Counting each replica or shard that serves a request, ${rates}.`;
 }

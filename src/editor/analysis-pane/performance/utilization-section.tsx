@@ -11,7 +11,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { countsShardQueries, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
+import { countsQueries, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
@@ -53,7 +53,7 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
       </PaneSection>
     );
   }
-  const scattered = rows.filter(countsShardQueries).map(({ id }) => nodeName(design, id));
+  const fannedOut = rows.filter(countsQueries).map(({ id }) => nodeName(design, id));
   const table = dataTable(
     "Utilization by component",
     rows.map((row) => utilizationRow(design, row, columnSet)),
@@ -71,9 +71,9 @@ export function UtilizationSection({ design, report, aside }: UtilizationSection
         <PaneNote>Rates, counts, and costs follow demand, so they include requests that an overload fails.</PaneNote>
       ) : null}
       {columnSet === "queueing" && report.verdict.overloaded ? <PaneNote>{heldBackTrafficNote}</PaneNote> : null}
-      {columnSet === "capacity" && scattered.length > 0 ? (
+      {columnSet === "capacity" && fannedOut.length > 0 ? (
         <PaneNote>
-          Demand and capacity count a query for each shard that a read asks at {joinWithAnd(scattered)}.
+          Demand and capacity count a query for each replica or shard that serves a request at {joinWithAnd(fannedOut)}.
         </PaneNote>
       ) : null}
       <div className={styles["footer"]}>

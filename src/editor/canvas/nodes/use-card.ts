@@ -100,8 +100,7 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     if (data !== "") next = { ...next, data };
     if (caption !== null) next = withCaption(next, caption);
     if (impact !== undefined) next = blastRadiusAppearance(next, impact);
-    else if (live !== undefined)
-      next = liveAppearance(next, live, reportFacts?.liveNoun ?? facts.rateNoun, reportFacts?.shards);
+    else if (live !== undefined) next = liveAppearance(next, live, facts.rateNoun, reportFacts?.shards);
     card = shareStructure(card, next);
     return card;
   };
