@@ -192,6 +192,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     keyPlacement: optionalGetter(definition.keyPlacement),
     scatteredReads: optionalGetter(definition.scatteredReads),
     partitioning: (raw) => failureModel(raw).partitioning,
+    replicationFactor: (raw) => definition.partitioning?.(parse(raw))?.replicationFactor ?? null,
     reliability: (raw) => failureModel(raw).reliability,
     rules: (definition.rules ?? []).map((rule) => ({
       ...rule,

@@ -368,6 +368,8 @@ export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   /** `replicas` is the number of replica nodes that the component replicates to. Defaults to 0. */
   failover(raw: unknown, replicas?: number): Failover | null;
   reliability(raw: unknown): ReliabilitySpec;
+  /** Instances that store each key, even if any instance can serve it. Null if the type doesn't place keys. */
+  replicationFactor(raw: unknown): number | null;
   readonly rules: readonly KindRule[];
   caption(raw: unknown): string;
 }

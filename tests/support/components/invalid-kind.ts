@@ -97,6 +97,7 @@ export const invalidKind: KindFolder = {
     keyPlacement: () => null,
     scatteredReads: () => null,
     partitioning: () => null,
+    replicationFactor: () => null,
     reliability: () => ({ mtbfHours: 0, mttrMinutes: 0, units: 0, unitsNeeded: 1, source: "" }),
     detectionMs: () => null,
     returnMs: () => null,

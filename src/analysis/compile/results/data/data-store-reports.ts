@@ -122,7 +122,7 @@ function replicationSetupOf({ resolved }: CompiledDesign, node: ResolvedNode): R
     return { behavior, followers, keepsServing: !isConsistent, isWaitedFor: writeQuorum > 1 };
   }
   if (failoverCandidates === 0 && (peers > 0 || isManaged)) {
-    const tolerated = isManaged ? null : Math.min(peers, replicationFactsOf(settings)?.maxFailures ?? peers);
+    const tolerated = isManaged ? null : Math.min(peers, (maxCopiesOf(node) ?? units) - 1);
     const behavior: Behavior = {
       copies: 1 + (tolerated ?? 0),
       underPartition: null,
@@ -165,15 +165,30 @@ function replicationSetupOf({ resolved }: CompiledDesign, node: ResolvedNode): R
   return { behavior, followers, keepsServing: peers > 0, isWaitedFor };
 }
 
+/** Estimate: a cluster keeps at most three copies of a record, whatever its size, as Cassandra, Ceph, and HDFS do. */
+const maxAssumedCopies = 3;
+
+/** Returns the most copies of a record that a cluster keeps. Null if its instances don't replicate to each other. */
+function maxCopiesOf({ kind, rawSettings, settings }: ResolvedNode): number | null {
+  const maxFailures = replicationFactsOf(settings)?.maxFailures;
+  if (maxFailures !== undefined) return maxFailures + 1;
+  const data = kind.data(rawSettings);
+  const factor = kind.replicationFactor(rawSettings) ?? maxAssumedCopies;
+  return data === null || factor === 1 ? null : Math.max(data.replicas, Math.min(factor, maxAssumedCopies));
+}
+
 /**
- * Returns how many of a node's own instances store each record, which excludes standbys and read replicas. Its settings
- * decide, or else its product, if that survives a failure by replicating among its instances.
+ * Returns how many of a node's own instances store each record, which excludes standbys and read replicas. These are
+ * the copies that its failure tolerance assumes. A provider's price already includes the copies that it hides.
  */
 export function storedCopiesOf(compiled: CompiledDesign, node: ResolvedNode): number {
   const replicas = node.kind.data(node.rawSettings)?.replicas ?? 1;
-  if (replicationFactsOf(node.settings)?.maxFailures === undefined) return replicas;
+  const isIncluded = node.settings["billing"] !== "machines" && isReplicatedByProvider(node);
+  const quorum = isIncluded ? null : node.kind.quorum(node.rawSettings);
   const { copies, partitionReason } = replicationSetupOf(compiled, node).behavior;
-  return partitionReason === "peers" ? Math.max(replicas, copies) : replicas;
+  const quorumCopies = Math.min(quorum?.replicas ?? 1, instancesPerShardOf(node));
+  const isReplicated = partitionReason === "peers" && maxCopiesOf(node) !== null;
+  return Math.max(replicas, isReplicated ? copies : quorumCopies);
 }
 
 /** Instances that each store different keys share their standbys. */
