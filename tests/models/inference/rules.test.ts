@@ -160,6 +160,24 @@ describe("guesses on connections", () => {
       { condition: ["always", "separate-cache"] },
     ],
     [
+      "only misses behind an authentication service's session cache",
+      `${both} -> auth -> session cache, mysql`,
+      "auth > mysql",
+      { condition: ["miss", "cache-miss"] },
+    ],
+    [
+      "every read despite an authentication service's lock cache",
+      `${both} -> auth -> lock cache, mysql`,
+      "auth > mysql",
+      { condition: ["always", "separate-cache"] },
+    ],
+    [
+      "every login despite a session cache",
+      `${both} -> auth: login; auth -> session cache, mysql`,
+      "auth > mysql",
+      { condition: ["always", "separate-cache"] },
+    ],
+    [
       "reads for a search service",
       `${both} -> api gateway -> search service, order service`,
       "api gateway > search service",

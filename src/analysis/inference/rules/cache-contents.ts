@@ -1,17 +1,30 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import type { SketchEdge, SketchNode } from "../sketch.ts";
 import { hasAny, type Tokens, tokenize } from "../tokens.ts";
+import { getsOnlyLogins } from "./product-guesses.ts";
 
-export const separateData: Tokens = tokenize(
-  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
+const credentials = tokenize("session token");
+const otherState = tokenize(
+  "presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter quota hold",
 );
 
+export const separateData: Tokens = new Set([...credentials, ...otherState]);
+
+/**
+ * Returns the words for data that a caller's database doesn't have. Credentials are what an authentication service
+ * looks up, unless it gets only logins, which no cached session can answer.
+ */
+function separateDataOf(caller: SketchNode): Tokens {
+  return caller.kind === "authentication-service" && !getsOnlyLogins(caller) ? otherState : separateData;
+}
+
 /** Whether a cache has its own data, and not copies of a database's. An explicit hit rate outranks its name. */
-export function holdsSeparateData({ target, label, record }: SketchEdge, hasExplicitMiss = false): boolean {
+export function holdsSeparateData({ source, target, label, record }: SketchEdge, hasExplicitMiss = false): boolean {
   if (hasUserHitRate(target)) return false;
   // Every request calls a cache by default, so "always" means that requests require it.
   const isRequired = !hasExplicitMiss && userSettings(record)["condition"] === "always";
-  return isRequired || hasAny(target.name, separateData) || hasAny(label, separateData);
+  const separate = separateDataOf(source);
+  return isRequired || hasAny(target.name, separate) || hasAny(label, separate);
 }
 
 export function hasUserHitRate({ record }: SketchNode): boolean {

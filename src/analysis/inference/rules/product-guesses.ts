@@ -98,9 +98,13 @@ function inheritedSettings(replica: SketchNode): Settings | null {
 /** Hashing a password takes far more CPU time than issuing a token. A hosted provider's capacity already includes it. */
 function servesLogins(node: SketchNode): boolean {
   const { productId } = settingsOf(node);
-  const login = productId === "keycloak" ? /password|\b(?:log|sign).?in/i : /password/i;
+  return productId === "keycloak" ? getsOnlyLogins(node) : productId == null && getsOnlyLogins(node, /password/i);
+}
+
+/** Whether every connection to a node is labeled as a login. */
+export function getsOnlyLogins({ incoming }: SketchNode, login = /password|\b(?:log|sign).?in/i): boolean {
   const isLogin = ({ record: { name = "" } }: SketchEdge): boolean => login.test(name) && !/token|refresh/i.test(name);
-  return (productId ?? "keycloak") === "keycloak" && node.incoming.length > 0 && node.incoming.every(isLogin);
+  return incoming.length > 0 && incoming.every(isLogin);
 }
 
 /** A CDN caches nothing in front of application code, unless the user states a TTL or a call on miss. */
