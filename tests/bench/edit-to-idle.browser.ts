@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { openJourney } from "../e2e/support/analysis-pane.ts";
 import { dropFile } from "../e2e/support/editor.ts";
 import { waitForBackgroundResults } from "./support/background-results.ts";
 import { compareEditors, readPeakMemory, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
+import { showRateField } from "./support/rate-field.ts";
 
 // Types a rate with the Overview open, and counts the whole browser's CPU time from the keystroke.
 // Each value is the mean of the first three edits after the design opens.
@@ -26,12 +26,12 @@ for (const { file, journey, rates, hasFixes } of cases) {
       await page.goto(url);
       await expect(page.getByRole("button", { name: "Blank canvas" })).toBeVisible();
       await dropFile(page, file, content);
-      await openJourney(page, journey);
+      const field = await showRateField(page, journey);
       await waitForBackgroundResults(page);
       let fixesMs = 0;
       let idleMs = 0;
       for (const rate of rates) {
-        await page.getByLabel(`Rate of ${journey}`, { exact: true }).press("ControlOrMeta+a");
+        await field.press("ControlOrMeta+a");
         const fixes = hasFixes ? page.evaluate(waitForNewFixes).then(clock) : null;
         const startMs = await readWhenIdle(page, clock);
         await page.keyboard.insertText(rate);

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, test } from "@playwright/test";
-import { openJourney } from "../e2e/support/analysis-pane.ts";
 import { dropFile, loadSlider } from "../e2e/support/editor.ts";
 import { compareEditors, readWhenIdle, startBrowserClock } from "./support/compare-editors.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
+import { showRateField } from "./support/rate-field.ts";
 
 // Measures elapsed time from an input event until all four tiles have their final values, so it needs a quiet machine.
 
@@ -16,8 +16,7 @@ test("opening and editing a realistic design", async ({ browser }) => {
     const { page, timeToTiles, timeSlider } = await openHome(browser, url);
     const openingMs = await timeToTiles(() => dropFile(page, "food.plimsoll.json", food));
     const typingMs: number[] = [];
-    const field = page.getByLabel("Rate of Browse", { exact: true });
-    if (!(await field.isVisible())) await openJourney(page, "Browse");
+    const field = await showRateField(page, "Browse");
     for (const rate of rates) {
       await field.focus();
       await page.keyboard.press("ControlOrMeta+a");
