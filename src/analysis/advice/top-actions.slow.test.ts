@@ -194,3 +194,14 @@ test("the benefit of redundancy is less downtime, even if another component is o
   expect(risks).toHaveLength(1);
   expect(describeBenefit(design, risks, { before, after: stateWith(2).report })).toMatch(/^Downtime/);
 });
+
+test("only a group that elects a leader has a quorum to lose, or is split into clusters", () => {
+  const adviceFor = (name: string) => {
+    const state = stateOf(sketchFrom(`users 9000/s -> ${name}`));
+    return [...leadFixes(state), ...state.report.risks].map(({ title }) => title).join("\n");
+  };
+  expect(adviceFor("hsm x2")).toContain("Run 7 instances of HSM");
+  expect(adviceFor("hsm x2")).not.toMatch(/quorum|clusters/);
+  expect(adviceFor("eureka x2")).not.toContain("quorum");
+  expect(adviceFor("vault (members: 2)")).toMatch(/independent clusters.*loses quorum/s);
+});

@@ -1,6 +1,7 @@
 import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { instanceCountSettings } from "#src/analysis/compile/instance-count-settings.ts";
 import { maxPartitionsOf, partitionSharesOf } from "#src/analysis/compile/link/consumer-partitions.ts";
+import { electsLeader } from "#src/analysis/compile/resolve/elects-leader.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { instancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { splitsRanges } from "#src/core/component-api/partitioning.ts";
@@ -57,7 +58,7 @@ export function instancesFor(
 export function canAddInstances(node: ResolvedNode): boolean {
   const isFixed = explainFixedInstances(node) !== null && !splitsRanges(node.settings);
   // Every member of a quorum applies every write.
-  return !(isFixed || hasSinglePrimary(node) || node.kind.role === "replica" || "members" in node.settings);
+  return !(isFixed || hasSinglePrimary(node) || node.kind.role === "replica" || electsLeader(node));
 }
 
 /** Adds instances, or whatever stands for them: an autoscaling maximum, a vendor's capacity, or a stream's partitions. */

@@ -1,3 +1,4 @@
+import { electsLeader } from "#src/analysis/compile/resolve/elects-leader.ts";
 import { primaryOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
@@ -79,7 +80,7 @@ function* offersFor(context: RemedyContext, node: ResolvedNode, need: Need): Gen
   } else if (node.quotas !== undefined) yield addUnits(context, node, need);
   else if (isVendorLimit(node)) yield raiseAssumedCapacity(context, node, need);
   else if (host?.serving) yield resize(context, host, excessOf(need));
-  else if ("members" in node.settings) yield splitQuorum(context, node, need);
+  else if (electsLeader(node)) yield splitQuorum(context, node, need);
   else if (holdsData(node)) yield* dataOffers(context, node, need);
   else {
     if (isBurstable(node) && instancesFor(context, node, need).count > maxBurstableInstances)

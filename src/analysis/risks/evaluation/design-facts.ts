@@ -3,6 +3,7 @@ import { instanceCountSettings } from "#src/analysis/compile/instance-count-sett
 import { edgesForJourney, followsRoutes } from "#src/analysis/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/analysis/compile/resolve/call-plan.ts";
 import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
+import { electsLeader } from "#src/analysis/compile/resolve/elects-leader.ts";
 import { primaryOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import {
   containersOf,
@@ -134,6 +135,10 @@ class LazyNodeFacts implements NodeFacts {
 
   get isScalable(): boolean {
     return this.node.serving !== null && explainFixedInstances(this.node) === null && !this.isHotShard;
+  }
+
+  get electsLeader(): boolean {
+    return electsLeader(this.node);
   }
 
   get needsEveryInstance(): boolean {

@@ -24,7 +24,8 @@ export const evenQuorum = nodeRule({
   source: "Ongaro and Ousterhout 2014, In Search of an Understandable Consensus Algorithm (USENIX ATC).",
   check(node) {
     const members = numericSetting(node, "members");
-    if (members === null || isManaged(node) || (members >= 3 && members % 2 === 1)) return null;
+    if (members === null || !node.electsLeader || isManaged(node)) return null;
+    if (members >= 3 && members % 2 === 1) return null;
     const majority = Math.floor(members / 2) + 1;
     const recommended = Math.max(3, members + 1);
     return {

@@ -56,6 +56,8 @@ export interface NodeFacts {
   readonly isScalable: boolean;
   /** Whether a second instance would also have to be up, as with striped disks, instead of being a spare. */
   readonly needsEveryInstance: boolean;
+  /** Whether the node is a consensus group, which needs a majority of its members. */
+  readonly electsLeader: boolean;
   /** Whether the node is or contains a shard that gets much more traffic than the others. */
   readonly isHotShard: boolean;
   /** The data store that a replica replicates, or else the node itself. */
