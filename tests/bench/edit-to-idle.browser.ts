@@ -35,6 +35,8 @@ for (const { file, journey, rates, hasFixes } of cases) {
         const fixes = hasFixes ? page.evaluate(waitForNewFixes).then(clock) : null;
         const startMs = await readWhenIdle(page, clock);
         await page.keyboard.insertText(rate);
+        // A cell of the traffic table applies its value on Enter.
+        await page.keyboard.press("Enter");
         if (fixes !== null) fixesMs += (await fixes) - startMs;
         await waitForBackgroundResults(page);
         idleMs += (await readWhenIdle(page, clock)) - startMs;
