@@ -29,7 +29,7 @@ test("names a saturation above 100× the load, at the rate that a higher load fi
   const limit = formatMaxThroughput(analyze("users reads 5000/s -> api -> postgres").report);
   const { lead } = analyze("users reads 200/s -> api -> postgres");
   expect(lead).toContain("there's no limit up to 20,000");
-  expect(lead).toContain(`PostgreSQL saturates at about ${limit} in total.`);
+  expect(lead).toContain(`Auto-sizing stops helping at about ${limit} in total, when PostgreSQL saturates.`);
 });
 
 test("names no saturation above 100× the load if a guessed machine would still grow", () => {

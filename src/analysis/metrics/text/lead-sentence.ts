@@ -333,7 +333,8 @@ function roundsGuessDown(report: HeadlineReport, { target, unit, value }: Decidi
 function describeNextSaturation(design: Design, report: HeadlineReport): string {
   const next = report.withScaling?.nextSaturation;
   if (next === undefined) return "";
-  return ` ${nodeName(design, ownerId(next.node))} saturates at about ${formatRateAtLoad(report, next.load)} in total.`;
+  const rate = formatRateAtLoad(report, next.load);
+  return ` Auto-sizing stops helping at about ${rate} in total, when ${nodeName(design, ownerId(next.node))} saturates.`;
 }
 
 function describeFirstLimit(design: Design, report: HeadlineReport, rate: string): string {
