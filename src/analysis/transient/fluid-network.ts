@@ -25,6 +25,7 @@ import { appendTo, getOrCreate, minOf, sumBy } from "#src/core/util/collections.
 import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
+import { DeadlineDrops } from "./deadline-drops.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
 import { OwedCalls } from "./owed-calls.ts";
 import {
@@ -42,6 +43,9 @@ const maxIterations = 60;
 
 /** Returns the fraction of a node's instances in the stage's design that serve traffic now. */
 type ReadyFraction = (node: string) => number;
+
+/** Rates per arriving request. `dropped` is the part of `failed` that waits until a deadline. */
+type HandlerOutcome = Readonly<Record<"succeeded" | "failed" | "dropped", number>>;
 
 /**
  * The request rates of one stage while its backlogs grow and drain. It runs the solver's traffic equations with each
@@ -66,6 +70,7 @@ export class FluidNetwork implements TimingSource {
   readonly #deliveries: ReadonlySet<number>;
   readonly #unbufferedSends: readonly number[];
   readonly #outcomes: OutcomeProbabilities;
+  readonly #drops: DeadlineDrops;
   readonly #callTimings: Timing[] = [];
   readonly #holdMs = new Map<Program, number>();
   readonly #calleesFirst: readonly number[];
@@ -93,6 +98,7 @@ export class FluidNetwork implements TimingSource {
     );
     this.#unbufferedSends = unbufferedSendsOf(variant.compiled);
     this.#outcomes = copyOutcomes(conditions);
+    this.#drops = new DeadlineDrops(this.#outcomes, this.pools);
     this.#calleesFirst = graph.components.flat().reverse();
     this.traffic = unthrottled;
     this.#users = model.journeys.flatMap(({ closed, routine }, journey) =>
@@ -122,7 +128,7 @@ export class FluidNetwork implements TimingSource {
         this.offered[index] = rate;
         return { ...journey, ratePerSecond: rate };
       });
-      this.traffic = solveTraffic({ ...model, journeys }, graph, this.#outcomes, 1);
+      this.traffic = solveTraffic({ ...model, journeys }, graph, this.#drops.outcomes, 1);
       const sent = this.inboxes.map(({ partialCalls }) => partialCalls.map(({ call }) => this.sentOver(call)));
       const demands = weightedLimiterArrivals(this.variant.compiled, this.traffic);
       for (const [index, { queue, randomLoss }] of this.limits.entries()) {
@@ -304,7 +310,8 @@ export class FluidNetwork implements TimingSource {
   }
 
   #updateCalls(): void {
-    const flow = new ProgramFlow(this.#outcomes);
+    this.#drops.update();
+    const flow = new ProgramFlow(this.#drops.outcomes);
     for (const routine of this.#calleesFirst) {
       const program = this.variant.prepared.model.routines[routine]?.program;
       if (program === undefined) continue;
@@ -312,16 +319,17 @@ export class FluidNetwork implements TimingSource {
       const succeeded = flow.run(program, 1);
       this.timings[routine] = timing;
       this.failures[routine] = flow.failed;
-      for (const call of this.#callsTo.get(routine) ?? []) this.#updateCall(call, timing, succeeded, flow.failed);
+      const callee = { succeeded, failed: flow.failed, dropped: this.#drops.droppedIn(program, flow.failed) };
+      for (const call of this.#callsTo.get(routine) ?? []) this.#updateCall(call, timing, callee);
     }
   }
 
-  #updateCall(call: FluidCall, callee: Timing, calleeSucceeded: number, calleeFailed: number): void {
+  #updateCall(call: FluidCall, callee: Timing, outcome: HandlerOutcome): void {
     const { index, site, admitted, minFailure, maxAttempts, isParallel } = call;
     const { timeouts, timing } = attemptOf(site, callee, call.steadyTimeouts);
     this.#callTimings[index] = timing;
     if (this.#deliveries.has(index)) return;
-    const own = timeouts + (1 - timeouts) * calleeFailed;
+    const own = timeouts + (1 - timeouts) * outcome.failed;
     const failure = Math.max(own, minFailure);
     const retried = site.proxy?.retryOn === "timeout" ? timeouts : Math.min(1, failure);
     const tries = call.endsStorms && callee.waitMs > 0 ? 1 : Math.min(maxAttempts, meanAttempts(retried, site.retries));
@@ -331,7 +339,8 @@ export class FluidNetwork implements TimingSource {
     const isProbability = isParallel || failure > own;
     this.#outcomes.attempts[index] = admitted * tries;
     this.#outcomes.failed[index] = isProbability ? 1 - success : failed;
-    this.#outcomes.succeeded[index] = isProbability ? success : admitted * tries * calleeSucceeded * (1 - timeouts);
+    this.#outcomes.succeeded[index] = isProbability ? success : admitted * tries * outcome.succeeded * (1 - timeouts);
+    this.#drops.splitCall(index, (1 - timeouts) * outcome.dropped, failure);
     if (admitted * tries === 1) return;
     const retriesMs = (tries - 1) * timing.meanMs + totalBackoffMs(site, tries - 1);
     this.#callTimings[index] = { ...timing, success, meanMs: admitted * (timing.meanMs + retriesMs) };
@@ -339,6 +348,10 @@ export class FluidNetwork implements TimingSource {
 
   ofCall(call: number): Timing {
     return this.#callTimings[call] ?? noTime;
+  }
+
+  successOfGroup(group: Program): number | null {
+    return this.#drops.successOfGroup(group);
   }
 
   ofLimiter(limiter: number): Timing {

@@ -25,6 +25,8 @@ export interface OutcomeProbabilities {
   readonly attempts: Float64Array;
   /** Fraction of invocations that pass the circuit breaker, including its probes. */
   readonly admitted: Float64Array;
+  /** Set if backlogs drop requests at a deadline: the same probabilities, but with those requests still waiting. */
+  readonly withoutDeadlines?: OutcomeProbabilities;
 }
 
 /** Returns outcome probabilities for the ideal case: no rejections, timeouts, or late responses. */

@@ -75,3 +75,19 @@ export function eventualOutcome(branches: readonly BranchOutcome[], needed: numb
   const { succeeded, failed } = parallelOutcome(served, needed);
   return { succeeded: succeeded * Math.min(...paces), failed };
 }
+
+/**
+ * Like `eventualOutcome` for a group that needs every branch, if backlogs drop the requests that wait too long. They
+ * drop the same requests, so the group loses only as many as its slowest branch.
+ * @param expired By branch, the part of `failed` that a backlog drops.
+ */
+export function expiringOutcome(branches: readonly BranchOutcome[], expired: readonly number[]): ParallelOutcome {
+  const waiting = branches.map((each, index) =>
+    each.absent === 0 ? { ...each, failed: each.failed - (expired[index] ?? 0) } : each,
+  );
+  const drained = waiting.map((each, index) => ({ ...each, succeeded: 1 - (branches[index]?.failed ?? 0) }));
+  return {
+    succeeded: eventualOutcome(waiting, null).succeeded,
+    failed: 1 - eventualOutcome(drained, null).succeeded,
+  };
+}

@@ -2,7 +2,7 @@ import { assertNever } from "#src/core/util/assert-never.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import type { Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
-import { type BranchOutcome, eventualOutcome } from "./parallel-outcome.ts";
+import { type BranchOutcome, eventualOutcome, expiringOutcome } from "./parallel-outcome.ts";
 
 /**
  * Receives the traffic that a request handler generates. Rates are per second, or per request if the input rate is 1.
@@ -149,9 +149,22 @@ export class ProgramFlow {
         failed: ratioOrZero(this.failed / rate, runs),
       });
     }
-    const { succeeded, failed } = eventualOutcome(branchOutcomes, needed);
+    const expired = needed === null ? this.expiredFractions(branches, branchOutcomes) : null;
+    const { succeeded, failed } =
+      expired === null ? eventualOutcome(branchOutcomes, needed) : expiringOutcome(branchOutcomes, expired);
     this.failed = rate * failed;
     return rate * succeeded;
+  }
+
+  /** Returns the fraction of each branch's requests that a backlog drops, or null if deadlines don't apply. */
+  private expiredFractions(branches: readonly Program[], outcomes: readonly BranchOutcome[]): readonly number[] | null {
+    const { withoutDeadlines } = this.outcomes;
+    if (withoutDeadlines === undefined) return null;
+    const flow = new ProgramFlow(withoutDeadlines);
+    return branches.map((branch, index) => {
+      flow.run(branch, 1);
+      return Math.max(0, (outcomes[index]?.failed ?? 0) - flow.failed);
+    });
   }
 
   /** Each repeated call is made only if all earlier ones succeeded. */

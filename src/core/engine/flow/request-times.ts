@@ -20,6 +20,8 @@ export interface TimingSource {
   ofLimiter(limiter: number): Timing;
   /** Replaces the model's hit ratio for the cache that a call reads. */
   hitRatioOf?(call: number): number | null;
+  /** Replaces the success of a group that needs every branch, if its branches don't fail independently. */
+  successOfGroup?(group: Program): number | null;
   /** `service` is the time from when the step gets a server. */
   ofQueue(step: Program & { readonly op: "work" | "hold" }, service: Timing): Timing;
 }
@@ -107,7 +109,7 @@ export function timingOf(program: Program, source: TimingSource): Timing {
       if (program.needed !== null)
         return fastestFirst.filter(({ success }) => success > 0)[program.needed - 1] ?? fixedTiming(0, 0);
       const { success, slow } = fastestFirst.reduce(followedBy, noTime);
-      return { ...(fastestFirst.at(-1) ?? noTime), success, slow };
+      return { ...(fastestFirst.at(-1) ?? noTime), success: source.successOfGroup?.(program) ?? success, slow };
     }
     case "choice":
       return oneOf(program.options.map(({ probability, step }) => [probability, of(step)]));
