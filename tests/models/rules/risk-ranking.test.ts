@@ -258,3 +258,19 @@ it.each([
   const titles = risks.filter(isSinglePoint).map((risk) => risk.title);
   expect(titles.toSorted()).toEqual(["api outage fails all requests", title]);
 });
+
+it.each([
+  [["j"], "api outage takes down j"],
+  [["j", "k"], "api outage takes down j and k"],
+  [["j", "k", "l"], "api outage takes down all 3 journeys"],
+])("names the journeys %j instead of all requests if another client has no journey", (ids, title) => {
+  const { risks } = reportOf({
+    nodes: [client, ["api", "service", { instances: 1 }], ["admins", "client"], ["portal", "service"]],
+    edges: [
+      ["client", "api"],
+      ["admins", "portal"],
+    ],
+    journeys: ids.map((id) => ({ id, source: "client", ratePerSecond: 100 })),
+  }).report;
+  expect(risks.filter(isSinglePoint).map((risk) => risk.title)).toEqual([title]);
+});

@@ -46,8 +46,22 @@ function formatFailures({ name, outcome }: JourneyFacts): string {
   return isDown(outcome) ? name : `${formatShare(sharesOf(outcome).failed)} of ${name}`;
 }
 
-/** Every outage that fails requests has this title, whichever rule explains it. */
-export function formatFailureTitle(design: Journeys, name: string, outage: OutageImpact): string {
+/** A connected client sends requests even if it has no journey, and no outage result covers them. */
+function hasClientWithoutJourney({ nodes, journeys }: DesignFacts): boolean {
+  const sources = new Set(journeys.map(({ definition }) => definition.source));
+  return nodes.some((node) => node.role === "source" && !sources.has(node.id) && node.callees.length > 0);
+}
+
+/**
+ * Every outage that fails requests has this title, whichever rule explains it.
+ * @param design The journeys that `outage` refers to, which can be rows of the journey table.
+ */
+export function formatFailureTitle(
+  facts: DesignFacts,
+  name: string,
+  outage: OutageImpact,
+  design: Journeys = facts,
+): string {
   const subject = formatSubject(name, outage);
   const failing = journeysDuring(design, outage);
   const used = design.journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0);
@@ -61,11 +75,13 @@ export function formatFailureTitle(design: Journeys, name: string, outage: Outag
   const journeys = busy.length > 0 ? busy : failing;
   const [worst] = journeys;
   const overall = fraction === 1 ? "fails all requests" : `fails ${formatShare(fraction)} of requests`;
-  if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
+  const overstates = fraction === 1 && hasClientWithoutJourney(facts);
+  if (worst === undefined || (design.journeys.length === 1 && !overstates)) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
   const down = journeys.filter(({ outcome }) => isDown(outcome));
-  if (down.length > 0 && down.length < design.journeys.length) {
-    const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : listNames(down);
+  if (down.length > 0 && (down.length < design.journeys.length || overstates)) {
+    const count = down.length < design.journeys.length ? `${down.length} of` : "all";
+    const listed = down.length > 2 ? `${count} ${design.journeys.length} journeys` : listNames(down);
     const failsOthers = journeys.length > down.length && statesTotal;
     return failsOthers ? `${subject} takes down ${listed}, and ${overall}` : `${subject} takes down ${listed}`;
   }
@@ -109,7 +125,7 @@ export function describeSinglePoint(
   // A shard's outage stops the journey for everyone whose data it has.
   const shards = node?.role === "cache" ? 1 : (node?.metrics.partitions ?? 1);
   return {
-    title: formatFailureTitle(design, nameOf(id), outage),
+    title: formatFailureTitle(context.design, nameOf(id), outage, design),
     failedFraction: Math.min(1, shards * worstFailedFraction(design, outage)),
     impact,
     detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
