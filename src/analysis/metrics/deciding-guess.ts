@@ -16,7 +16,7 @@ import { edgesTo, kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Limits } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { countsQueries } from "#src/core/results/loads-report.ts";
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import type { RequestWork } from "#src/core/results/resource-report.ts";
 import { findById, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
@@ -103,7 +103,7 @@ function limitGuess(
   if (!(value > 0 && Number.isFinite(value))) return null;
   // Workers that mostly wait for their calls would handle little more with any capacity.
   if (key === "capacityPerSecond" && settings["holdsWorkerWhileWaiting"] && perInstance < value / 2) return null;
-  const ownSuffix = key === "capacityPerSecond" && countsQueries(row) ? "queries/s per instance" : wording.suffix;
+  const ownSuffix = key === "capacityPerSecond" ? `${rateNounOf(row)}/s per instance` : wording.suffix;
   // A third party has no instances that the user knows of.
   const suffix = kind.role === "external" && wording.unit === "req/s" ? "req/s as its limit" : ownSuffix;
   return {

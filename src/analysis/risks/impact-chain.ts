@@ -9,7 +9,7 @@ import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { isOverloaded, type NodeLoad, rateNounOf, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
@@ -28,6 +28,7 @@ export interface ImpactStep {
 }
 
 type OutageSteps = Pick<OutageImpact, "journeys" | "overloaded">;
+type LoadRow = Pick<NodeLoad, "id" | "requestsPerSecond">;
 
 const maxNodes = 2;
 const maxJourneys = 4;
@@ -44,7 +45,9 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
     failureStep(design, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),
     ...outage.overloaded
       .slice(0, maxNodes)
-      .map(({ id, arrivalsPerSecond, utilization }) => loadStep(design, id, arrivalsPerSecond, utilization)),
+      .map(({ id, arrivalsPerSecond, utilization }) =>
+        loadStep(design, rowOf(report, id), arrivalsPerSecond, utilization),
+      ),
     ...limitJourneys(
       outage.journeys.map(({ id, errorRate, outcome }) =>
         journeyStep(design, id, outcome ? formatOutcome(outcome) : formatErrors(errorRate), true),
@@ -72,12 +75,13 @@ function overloadChain(design: Design, report: AnalysisReport, risk: Risk): read
         outcome && sharesOf(outcome).ok < 1 - minErrorRate && breakdown.some(({ node }) => node === id),
     )
     .map((journey) => journeyStep(design, journey.id, formatOutcome(journey.outcome), true));
-  return [loadStep(design, card.id, card.demandPerSecond, card.demandUtilization), ...limitJourneys(journeys)];
+  return [loadStep(design, card, card.demandPerSecond, card.demandUtilization), ...limitJourneys(journeys)];
 }
 
 /** Returns the chain with a simulation's values. It has the predicted steps throughout, so that rows don't jump. */
 export function liveImpactChain(
   design: Design,
+  report: AnalysisReport | null,
   risk: Risk,
   failure: ScenarioEffect,
   live: LiveState,
@@ -89,12 +93,12 @@ export function liveImpactChain(
     ...[...live.journeys].flatMap(([id, { status }]) => (outage === undefined || status !== "ok" ? id : [])),
   ]);
   return [
-    liveFailureStep(design, risk, failure, live.nodes.get(ownerId(failure.target ?? ""))),
+    liveFailureStep(design, report, risk, failure, live.nodes.get(ownerId(failure.target ?? ""))),
     ...loaded.slice(0, maxNodes).flatMap((id) => {
       const node = live.nodes.get(id);
       if (node === undefined) return [];
       return {
-        ...loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization ?? 0),
+        ...loadStep(design, rowOf(report, id), node.arrivalsPerSecond, node.offeredUtilization ?? 0),
         isBad: isOverloaded(node),
       };
     }),
@@ -107,11 +111,17 @@ export function liveImpactChain(
   ];
 }
 
-function liveFailureStep(design: Design, risk: Risk, failure: ScenarioEffect, node: LiveNode | undefined): ImpactStep {
+function liveFailureStep(
+  design: Design,
+  report: AnalysisReport | null,
+  risk: Risk,
+  failure: ScenarioEffect,
+  node: LiveNode | undefined,
+): ImpactStep {
   const { isDown = false, instancesDown = 0, hitRatio = null, arrivalsPerSecond = 0 } = node ?? {};
   const value =
     hitRatio === null
-      ? formatRateOf(isDown ? 0 : arrivalsPerSecond)
+      ? formatRateOf(isDown ? 0 : arrivalsPerSecond, rateNounOf(rowOf(report, failure.target ?? "")))
       : `${formatPercent(hitRatio, { digits: 2 })} hit rate`;
   const state = isDown ? "goes down" : instancesDown > 0 ? describePartialFailure(risk, instancesDown) : "is up";
   return failureStep(design, failure, state, value, isDown);
@@ -140,11 +150,16 @@ function failureStep(
   return { key: "failure", nodeId: target, text: `${nodeName(design, target)} ${state}`, value, isBad };
 }
 
-function loadStep(design: Design, id: string, arrivalsPerSecond: number, utilization: number): ImpactStep {
+function rowOf(report: AnalysisReport | null, id: string): LoadRow {
+  return itemById(report?.nodes ?? [], id) ?? { id };
+}
+
+function loadStep(design: Design, row: LoadRow, arrivalsPerSecond: number, utilization: number): ImpactStep {
+  const { id } = row;
   return {
     key: `node ${id}`,
     nodeId: id,
-    text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond)}`,
+    text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond, rateNounOf(row))}`,
     value: `${formatUtilization(utilization)} of capacity`,
     isBad: true,
   };

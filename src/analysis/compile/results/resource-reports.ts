@@ -4,6 +4,7 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import type { ResourceReport } from "#src/core/results/resource-report.ts";
 import { definedFields, maxOf } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
@@ -14,7 +15,7 @@ import type { AppliedQuota, ResolvedNode } from "../resolve/resolved-design.ts";
 import { limitDemandOf } from "./rate-limit-report.ts";
 import { requestWorkReporter } from "./request-work.ts";
 
-type Load = Pick<NodeReport, "demandUtilization" | "limitBasis">;
+type Load = Pick<NodeReport, "demandUtilization" | "limitBasis" | "requestsPerSecond">;
 
 /** The title, the unit, and its size in base units. */
 const labels = {
@@ -63,19 +64,20 @@ export function resourceReporter(
   demand: Demand,
 ): (node: ResolvedNode, load: Load) => Pick<NodeReport, "resources" | "limitingResource" | "work"> {
   const workOf = requestWorkReporter(compiled, demand);
-  return (node, { demandUtilization, limitBasis }) => {
+  return (node, load) => {
+    const { demandUtilization, limitBasis } = load;
     const { serving, kind, rawSettings, settings } = node;
     const station = serverDemandOf(compiled, demand, node.index);
     if (serving === null || station === undefined) return {};
     const rateLimit = limitDemandOf(compiled, demand, node.index) ?? null;
     const isPooler = node.expectations.pooling !== undefined;
     const busy = limitBasis !== undefined || isPooler ? station.utilization : demandUtilization;
+    const capacity = { ...row("capacity", station.capacityPerSecond, busy), unit: `${rateNounOf(load)}/s` };
     if (node.quotas !== undefined) {
       const { demandPerSecond } = rateLimit ?? station;
       const resources = node.quotas.map((quota) => quotaRow(quota, quotaUtilization(quota, demandPerSecond, busy)));
       // A configured capacity or a slowdown can be tighter than the quotas.
-      if (resources.every(({ utilization }) => utilization * rounding < busy))
-        resources.push(row("capacity", station.capacityPerSecond, busy));
+      if (resources.every(({ utilization }) => utilization * rounding < busy)) resources.push(capacity);
       if (rateLimit !== null && limitBasis !== "quota" && settings["model"] && settings["rateLimitPerSecond"] !== null)
         resources.push(row("quota", rateLimit.capacityPerSecond, rateLimit.utilization));
       return { resources, ...limitOf(resources) };
@@ -100,8 +102,7 @@ export function resourceReporter(
     else if (kind.isContainer) resources.push(row("cpu", serving.concurrency, busy));
     else if (isWaiting || cpuShare * rounding < 1 || (cpu === null && deployment?.isCapacitySet === false))
       resources.push(row("workers", workers, isWaiting ? busy : processing));
-    else if (cpu === null && Number.isFinite(station.capacityPerSecond))
-      resources.push(row("capacity", station.capacityPerSecond, busy));
+    else if (cpu === null && Number.isFinite(station.capacityPerSecond)) resources.push(capacity);
     if (memory !== null) resources.push(row("memory", memory.available, memory.used / memory.available));
     else if (kind.role === "cache" && settings["storedBytes"]) {
       const usable = Number(settings["memoryBytes"]) / Math.min(Number(settings["copies"] ?? 1), serving.instances);

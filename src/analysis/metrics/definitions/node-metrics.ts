@@ -1,7 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { approximation } from "#src/core/engine/model/accuracy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { isOverloadedOrBlocked, isThrottled } from "#src/core/results/loads-report.ts";
+import { isOverloadedOrBlocked, isThrottled, rateNounOf } from "#src/core/results/loads-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
@@ -45,7 +45,8 @@ export const nodeMetrics = metricsOf<NodeReport>()({
     formula: "The sum over journeys of rate × mean visits per request, if no component runs out of capacity",
     substituted: (report, context) =>
       describeReplicatedArrivals(context.design, context.report, report) ??
-      (demandByJourney(report, context) || `${formatRateOf(report.demandPerSecond)} over all incoming connections`),
+      (demandByJourney(report, context) ||
+        `${formatRateOf(report.demandPerSecond, rateNounOf(report))} over all incoming connections`),
     exactness: trafficEquations,
   },
   utilization: {

@@ -5,6 +5,7 @@ import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/fail
 import type { CallFacts, NodeFacts, VisitFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import { groupBy, maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -118,11 +119,12 @@ export const coldOrigin = hazardRule({
       const callsPerSecond = demandPerSecond + sumBy([origin, ...replicas], addedTo);
       const multiple = roundToDigits(callsPerSecond / demandPerSecond, 2);
       if (!(multiple >= coldLoad.minMultiple && callsPerSecond >= coldLoad.minPerSecond)) return null;
+      const noun = rateNounOf(metrics);
       return {
         nodes: [id],
         title: `If ${cache.name} is empty, ${name} gets ${formatMultiple(multiple)} its load`,
         evidence: { demandPerSecond, callsPerSecond },
-        impact: `After a flush, a restart, or a key change, its traffic${replicas.length > 0 ? ", including its replicas," : ""} rises from ${formatRateOf(demandPerSecond)} to ${formatRateOf(callsPerSecond)}. Its capacity is a default, and normal traffic never tests that load.`,
+        impact: `After a flush, a restart, or a key change, its traffic${replicas.length > 0 ? ", including its replicas," : ""} rises from ${formatRateOf(demandPerSecond, noun)} to ${formatRateOf(callsPerSecond, noun)}. Its capacity is a default, and normal traffic never tests that load.`,
         detection: `The hit ratio of ${cache.name} drops.`,
         response: "Throttle cache misses until the cache is warm.",
         prevention: `Load test ${name} at that rate, and set its capacity. Coalesce misses, and warm a cache before it takes traffic.`,

@@ -9,6 +9,7 @@ import { edgeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Harm } from "#src/core/results/finding.ts";
+import { rateNounOf } from "#src/core/results/loads-report.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { formatMultiple, formatPercent, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
@@ -164,7 +165,7 @@ export const activeRetryStorm = nodeRule({
       budgetImpact: failsConstantly(),
       title: `${node.name} is overloaded by retries`,
       evidence: { load: report.load, stableUpToLoad, demandPerSecond },
-      impact: `It could handle its demand of ${formatRateOf(demandPerSecond)}, but not the retries of timed-out calls.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
+      impact: `It could handle its demand of ${formatRateOf(demandPerSecond, rateNounOf(node.metrics))}, but not the retries of timed-out calls.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
       detection: `Calls to ${node.name} time out, and it receives more requests than its callers do.`,
       response: "Disable retries or shed load until the queue drains.",
       prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",

@@ -44,7 +44,7 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
       ? predicted
       : live === null || live.pointIndex < 0
         ? predicted.map((step) => ({ ...step, value: "" }))
-        : liveImpactChain(design, risk, failure, live);
+        : liveImpactChain(design, report, risk, failure, live);
   // The chain of an outage says the same as its text, which is then under the details.
   const showsText = failure === null || predicted.length === 0;
   return (
