@@ -24,3 +24,11 @@ test.each([
   expect(steps).toContain(`Orders Postgres gets ${rate}`);
   expect(findById(report.nodes, "orders-postgres")?.resources?.[0]).toMatchObject({ resource: "capacity", unit });
 });
+
+test.each([
+  ["email", 500],
+  ["user_id", 125],
+])("counts the reads by %s that need a failed shard", (field, perSecond) => {
+  const risk = ordersReadBy(field).report.risks.find(({ rule }) => rule === "database.primary-down");
+  expect(risk?.evidence["readsPerSecond"]).toBeCloseTo(perSecond, 1);
+});

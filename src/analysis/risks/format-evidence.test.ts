@@ -9,6 +9,7 @@ test.each([
   ["availability", 0.9995, "Availability (outages only)", "99.95%"],
   ["headroom", 1.28, "Headroom", "1.2×"],
   ["journeysLost", 2, "Journeys lost", "2"],
+  ["copies", 1, "Replicas, including the primary", "1"],
   ["policy", "hash", "Policy", "hash"],
   ["capacityPerSecond", null, "Capacity", "–"],
   ["capacityLost", 0.125, "Capacity lost", "12.5%"],

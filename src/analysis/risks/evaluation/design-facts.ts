@@ -55,6 +55,7 @@ class LazyDesignFacts implements DesignFacts {
   readonly stores: ReadonlyMap<string, NonNullable<NodeFacts["store"]>>;
   readonly growth: ReadonlyMap<string, NonNullable<NodeFacts["growth"]>>;
   readonly freshness: AnalysisReport["data"]["freshness"];
+  readonly sharding: AnalysisReport["data"]["sharding"];
   private readonly nodeById: ReadonlyMap<string, NodeFacts>;
   private readonly callById = new Map<string, CallFacts>();
   private readonly edgeSettingCache = new Map<string, boolean>();
@@ -74,6 +75,7 @@ class LazyDesignFacts implements DesignFacts {
     this.stores = keyBy(report.data.stores, (store) => store.node);
     this.growth = growthFacts(resolved, report);
     this.freshness = report.data.freshness;
+    this.sharding = report.data.sharding;
     this.nodes = resolved.nodes.flatMap((node) => {
       const metrics = report.nodes[node.index];
       if (node.kind.isContainer || metrics === undefined) return [];
@@ -173,6 +175,10 @@ class LazyNodeFacts implements NodeFacts {
 
   get store(): NodeFacts["store"] {
     return this.facts.stores.get(this.id) ?? null;
+  }
+
+  get scattered(): NodeFacts["scattered"] {
+    return this.facts.sharding.find(({ node }) => node === this.id)?.scattered ?? null;
   }
 
   get staleness(): NodeFacts["staleness"] {

@@ -3,7 +3,12 @@ import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts
 import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
-import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
+import type {
+  GrowthLimitReport,
+  ShardingReport,
+  StoreGrowthReport,
+  StoreReport,
+} from "#src/core/results/data-store-report.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
 import type { Fix, OutageImpact } from "#src/core/results/finding.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
@@ -75,6 +80,8 @@ export interface NodeFacts {
   readonly saturationLoad: number;
   /** Failure behavior of a data store. Null for other nodes. */
   readonly store: StoreReport | null;
+  /** The reads that ask several of its shards. Null if there are none. */
+  readonly scattered: ShardingReport["scattered"];
   /** How far a data store can be behind a confirmed write. */
   readonly staleness: Staleness;
   /** Data growth of a data store. Null for other nodes. */

@@ -43,7 +43,10 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
     const isReplica = feeds > 0 && node.readsPerSecond > 0 && isSinglePoint && !failsWrites;
     const recordsPerSecond = sumBy(node.visits, (visit) => visit.recordsWrittenPerSecond);
     const writesPerSecond = isReplica ? 0 : trafficFraction * recordsPerSecond;
-    const readsPerSecond = trafficFraction * node.readsPerSecond;
+    const { shareOfReads = 0, shardsAsked = 1 } = node.scattered ?? {};
+    // A scatter-gather read fails if any shard that it asks is down.
+    const readFraction = (1 - shareOfReads) * trafficFraction + shareOfReads * Math.min(1, shardsAsked / partitions);
+    const readsPerSecond = readFraction * node.readsPerSecond;
     const failedWrites = (writesPerSecond * downMs) / 1000;
     // Consumers retry their messages after the repair.
     const key = callers.some(({ from }) => from.metrics.backlog === null) ? "lost" : "degraded";
