@@ -34,6 +34,19 @@ test("gives the rate behind a backlog if an overload holds back messages", () =>
 });
 
 test.each([
+  [500, /Demand is 1,000\sreq\/s, but only 500\sreq\/s get past an overload upstream/, "approximation"],
+  [5000, /below capacity$/, "exact"],
+])("explains a service's backlog growth by the traffic that reaches it (capacity %d)", (capacity, formula, kind) => {
+  const { design, report } = solveText(
+    `users reads 1000/s -> api (service) x1 ${capacity} rps each -> accounts (service) x1 100 rps each`,
+  );
+  const metric = { of: "work", id: "accounts", figure: "backlogGrowthPerSecond" } as const;
+  const explanation = explainMetric({ design, report, catalog }, metric);
+  expect(explanation?.formula).toMatch(formula);
+  expect(explanation?.exactness.kind).toBe(kind);
+});
+
+test.each([
   [500, true],
   [5000, false],
 ])("labels a staleness only if an overload holds back messages (capacity %d)", (capacity, isLabeled) => {

@@ -176,6 +176,8 @@ export interface NodeReport extends NodeDemand {
   /** The portion of `rejectedPerSecond` that timed out in the queue. */
   readonly abandonedPerSecond: number;
   readonly backlogGrowthPerSecond: number;
+  /** The arrival rate behind a growing backlog. Set only if an overload upstream holds back part of the demand. */
+  readonly receivedPerSecond?: number;
   /** How unevenly load is spread across instances. Null if it's even. */
   readonly imbalance: InstanceImbalance | null;
   /** Instances in use, or null if the node serves no requests. With `autoSized`, it's computed for peak load. */

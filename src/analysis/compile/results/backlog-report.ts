@@ -31,6 +31,11 @@ type Analysis = Pick<SolvedDesign, "compiled" | "loadIndependent">;
 /** A smaller gap between demand and arrivals doesn't show in three digits. */
 const minHeldBackFraction = 0.001;
 
+/** Whether an overload upstream keeps part of a node's demand from arriving. */
+export function isHeldBack(arrivalsPerSecond: number, demandPerSecond: number): boolean {
+  return arrivalsPerSecond < (1 - minHeldBackFraction) * demandPerSecond;
+}
+
 /** Reports a consumer's message backlog. Returns null if the node has no station or no upstream broker. */
 export function backlogReportAt(
   solved: SolvedDesign,
@@ -59,7 +64,6 @@ export function backlogReportAt(
   const growth = station.backlogGrowthPerSecond + returned;
   // Like every outage, a consumer's starts from demand, and not from what gets past an overload.
   const usual = { ...rates, arrivalsPerSecond: serverDemandOf(compiled, demand, node.index)?.demandPerSecond ?? 0 };
-  const isHeldBack = rates.arrivalsPerSecond < (1 - minHeldBackFraction) * usual.arrivalsPerSecond;
   const afterMinute = backlogAfterOutage(usual, minuteMs);
   const pauseMs = maxOf(logs, ({ rebalancePauseMs }) => rebalancePauseMs, 0);
   const afterPause = backlogAfterOutage(usual, pauseMs);
@@ -84,7 +88,7 @@ export function backlogReportAt(
   return {
     brokers: unique(brokerEdges.map(({ source }) => source.node.id)),
     growthPerSecond: growth,
-    ...(isHeldBack && { receivedPerSecond: rates.arrivalsPerSecond }),
+    ...(isHeldBack(rates.arrivalsPerSecond, usual.arrivalsPerSecond) && { receivedPerSecond: rates.arrivalsPerSecond }),
     ...(rates.limitedBy !== undefined && { limitedBy: rates.limitedBy }),
     outageMinute: {
       backlog: afterMinute,

@@ -28,7 +28,7 @@ import { upstreamRouters } from "../link/node-station.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
 import type { NodeOutages } from "./availability/outage-reports.ts";
-import { backlogReportAt } from "./backlog-report.ts";
+import { backlogReportAt, isHeldBack } from "./backlog-report.ts";
 import { cacheReport } from "./cache-report.ts";
 import type { Costs } from "./cost/monthly-costs.ts";
 import { saturatedEdgeResourceOf } from "./edge-reports.ts";
@@ -138,6 +138,7 @@ type TrafficMetrics = Pick<
   | "arrivalsPerSecond"
   | "completedPerSecond"
   | "rejectedPerSecond"
+  | "receivedPerSecond"
   | "instancesRecommended"
   | "quotas"
   | "readsPerSecond"
@@ -196,8 +197,11 @@ function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], bud
     const backlog = backlogReportAt(solved, node, peakBacklog);
     const blocker = station.saturated ? load.blockedBy : undefined;
     const waitsFor = blockingCauseAt(loadIndependent, solution.load, index);
+    const arrivalsPerSecond = station.arrivalsPerSecond + limited + refused;
+    const backlogGrowthPerSecond = backlog?.growthPerSecond ?? station.backlogGrowthPerSecond;
+    const growsBehindOverload = backlogGrowthPerSecond > 0 && isHeldBack(arrivalsPerSecond, load.demandPerSecond);
     return {
-      arrivalsPerSecond: station.arrivalsPerSecond + limited + refused,
+      arrivalsPerSecond,
       offeredUtilization: roundToDigits(maxOf([station, ...pools], arrivalUtilization, atLimit), 12),
       utilization: station.utilization,
       unclippedUtilization: station.offeredUtilization,
@@ -210,7 +214,8 @@ function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], bud
         station.rejectedPerSecond + limited + refused + station.completedPerSecond * (lateRejections.get(index) ?? 0),
       abandonedPerSecond: station.abandonedPerSecond,
       imbalance: modelStation === undefined ? null : imbalanceOf(modelStation, routers.get(index)),
-      backlogGrowthPerSecond: backlog?.growthPerSecond ?? station.backlogGrowthPerSecond,
+      backlogGrowthPerSecond,
+      ...(growsBehindOverload && { receivedPerSecond: arrivalsPerSecond }),
       instances: instancesInUse(node, servers),
       ...(node.kind.role === "replica"
         ? replicasNeeded(fleets()(node), compiled, node, servers, writeRates[index] ?? 0)

@@ -17,7 +17,7 @@ import { availabilityCaveat } from "../text/availability-text.ts";
 import { autoscaler } from "./autoscaling-metrics.ts";
 import { nodeCostMetric } from "./cost-metrics.ts";
 import type { ExplanationContext } from "./explanation.ts";
-import { byDefinition, metricsOf, trafficEquations } from "./metric-definition.ts";
+import { byDefinition, fluidLimit, metricsOf, trafficEquations } from "./metric-definition.ts";
 import { rateLimitMetrics } from "./rate-limit-metrics.ts";
 
 /** Returns the rate limit if it, not the servers, sets the capacity. */
@@ -171,8 +171,9 @@ export const workloadMetrics = metricsOf<NodeReport>()({
   backlogGrowthPerSecond: {
     title: "backlog growth",
     unit: "rate",
-    formula: "arrival rate − capacity, or 0 below capacity",
-    exactness: trafficEquations,
+    formula: (node) => `arrival rate − capacity, or 0 below capacity${describeHeldBackDemand(node)}`,
+    // The arrival rate then depends on how the overloaded component divides its capacity.
+    exactness: ({ receivedPerSecond }) => (receivedPerSecond === undefined ? trafficEquations : fluidLimit),
   },
   instances: {
     title: "active instances",
@@ -182,6 +183,13 @@ export const workloadMetrics = metricsOf<NodeReport>()({
     exactness: ({ id }, { data }) => (data.autoscaling.some(({ node }) => node === id) ? autoscaler : byDefinition),
   },
 });
+
+function describeHeldBackDemand(node: NodeReport): string {
+  if (node.receivedPerSecond === undefined) return "";
+  const format = (perSecond: number): string => formatRateOf(perSecond, rateNounOf(node));
+  const [received, demand] = [format(node.receivedPerSecond), format(node.demandPerSecond)];
+  return `. Demand is ${demand}, but only ${received} get past an overload upstream.`;
+}
 
 function describeCapacity(report: NodeReport, { design, catalog }: ExplanationContext): string {
   const { id, capacityPerSecond } = report;
