@@ -1,12 +1,14 @@
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { findById, indexById } from "#src/core/util/collections.ts";
+import { isThrottled } from "#src/core/results/loads-report.ts";
+import { findById, indexById, unique } from "#src/core/util/collections.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { blockedCallerOf } from "./blocked-caller.ts";
 import { formatThroughput, limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
 import { formatLimitingResource, type LoadState, loadStateOf } from "./text/utilization-text.ts";
@@ -30,7 +32,7 @@ export interface BottleneckRow {
 export function bottleneckRows(design: Design, report: HeadlineReport, count: number): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
   const nodes = indexById(report.nodes);
-  const rejecting = firstRejecting(report);
+  const [rejecting] = rejectingLimits(report);
   return firstToSaturate(report, count).map((point) => {
     const node = nodes.get(point.node);
     const resource = formatLimitingResource(design, point, node);
@@ -43,13 +45,15 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
     const isRelieved = rejecting !== undefined && utilization < (0.9 * report.load) / point.load;
     // A saturation point assumes that no request is rejected, so it's exact only up to the first rate limit.
     const isUnknown = isRelieved && point.load > rejecting.load;
+    // Blocking also puts a saturation point below what the utilization implies.
+    const impliesUtilization = isRelieved && blockedCallerOf(point, report) === undefined;
     return {
       id: point.node,
       name: resource === null ? name : `${name}: ${resource}`,
       utilization,
       state: limiting ? loadStateOf(limiting) : "ok",
       ...(node?.blockedBy !== undefined && { blockedBy: nodeName(design, node.blockedBy) }),
-      unthrottledUtilization: isRelieved ? report.load / point.load : null,
+      unthrottledUtilization: impliesUtilization ? report.load / point.load : null,
       saturatesAtPerSecond: isUnknown ? null : point.load * peakRate,
     };
   });
@@ -65,8 +69,10 @@ export function formatSaturationPoint(
     : formatThroughput(report, saturatesAtPerSecond);
 }
 
-function firstRejecting(report: HeadlineReport): SaturationPointReport | undefined {
-  return limitsOf(report).breakingLoads.find(({ node }) => findById(report.nodes, node)?.state === "throttled");
+/** Returns the rate limits that lower the demand behind them, lowest first. A vendor's quota never does. */
+function rejectingLimits(report: HeadlineReport): readonly SaturationPointReport[] {
+  const limits = indexById(report.nodes.filter((node) => isThrottled(node) && node.limitBasis !== "quota"));
+  return limitsOf(report).breakingLoads.filter(({ node }) => limits.has(node));
 }
 
 /** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
@@ -98,15 +104,15 @@ export function describeBottlenecks(
   const withoutScaling = describeLimitWithoutScaling(design, report);
   if (withoutScaling !== "") sentences.push(withoutScaling);
   const rows = bottleneckRows(design, report, count);
-  const rejecting = firstRejecting(report);
+  const rejecting = nodeNames(design, unique(rejectingLimits(report).map(({ node }) => node)));
   const relieved = rows.flatMap(({ id, unthrottledUtilization }) =>
     unthrottledUtilization === null
       ? []
       : `${nodeName(design, id)} would be at ${formatUtilization(unthrottledUtilization)}`,
   );
-  if (rejecting !== undefined && relieved.length > 0)
+  if (relieved.length > 0)
     sentences.push(
-      `Utilization excludes the requests that ${nodeName(design, rejecting.node)} rejects.`,
+      `Utilization excludes the requests that ${joinWithAnd(rejecting)} ${rejecting.length === 1 ? "rejects" : "reject"}.`,
       `With them, ${joinWithAnd(relieved)}.`,
     );
   const victims = rows.filter(({ blockedBy }) => blockedBy !== undefined);

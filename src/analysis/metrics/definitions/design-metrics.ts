@@ -7,6 +7,7 @@ import { findById } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { roundDown } from "#src/core/util/precision.ts";
+import { blockedCallerOf } from "../blocked-caller.ts";
 import {
   formatLoadMultiple,
   isLimitPending,
@@ -98,20 +99,6 @@ export const designMetrics = {
     exactness: approximation("Flow balance, with all components up", "Clients that give up and retry can fail more"),
   },
 } satisfies MetricDefinitions<AnalysisReport>;
-
-/** A smaller gap between a utilization and its saturation point doesn't show in two digits. */
-const utilizationTolerance = 0.005;
-
-/**
- * Returns the blocked caller whose limit a point has, which can be the point itself. A dependency shares the limit of
- * its first blocked caller, unless its own utilization already explains that limit.
- */
-function blockedCallerOf(point: SaturationPointReport, report: AnalysisReport): SaturationPointReport | undefined {
-  if (point.waitsFor !== undefined) return point;
-  const utilization = findById(report.nodes, point.node)?.demandUtilization ?? 0;
-  if (Math.abs(utilization - report.load / point.load) < utilizationTolerance) return undefined;
-  return [...limitsOf(report).breakingLoads, ...report.breakingLoads].find(({ waitsFor }) => waitsFor === point.node);
-}
 
 const blockingModel = approximation(
   "Little's law for the caller, with its dependency's queueing delay",
