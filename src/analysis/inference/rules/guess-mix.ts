@@ -17,7 +17,7 @@ import { isOverhead, type Operation } from "./node-traffic.ts";
 import { namedKind } from "./node-types.ts";
 import type { Mix } from "./read-write-split.ts";
 import { operationInName } from "./routing.ts";
-import { isSideEffect } from "./side-calls.ts";
+import { isDashboard, isSideEffect } from "./side-calls.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
 
 const devices = tokenize(
@@ -48,6 +48,7 @@ export function guessMix(source: SketchNode): Mix {
   if (hasAny(source.name, audiences)) return calls.some((edge) => isOwnQueue(source, edge)) ? "both" : "reads";
   if (isBuiltForReads) return "both";
   if (hasAny(source.name, devices) && !hasAny(source.name, personal)) return "writes";
+  if (source.outgoing.length > 0 && source.outgoing.every(({ target }) => isDashboard(target))) return "reads";
   if (hasAny(source.name, everyone)) return "both";
   // A machine sends one type of request, so the side effects in the diagram belong to all of them.
   const isMachine =

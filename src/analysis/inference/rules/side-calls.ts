@@ -161,6 +161,11 @@ export function guessEvent(visit: Visit, edge: SketchEdge): void {
 const configKinds: ReadonlySet<string> = new Set(["secrets-store", "configuration-store", "service-registry"]);
 const dashboards = tokenize("grafana kibana dashboard ui query querier");
 
+/** A dashboard shows telemetry that arrives another way, so its users only read. "Grafana Loki" is not one. */
+export function isDashboard(node: SketchNode): boolean {
+  return isTelemetrySink(node) && node.name.size > 0 && [...node.name].every((word) => dashboards.has(word));
+}
+
 /** Returns true for a dashboard query, as opposed to the telemetry that the same components ingest. */
 function isDashboardQuery({ node, calls, hasReads, isSampled }: Visit, { target }: SketchEdge): boolean {
   if (!hasReads || isSampled || !(isTelemetrySink(node) || isTelemetrySink(target))) return false;
