@@ -108,6 +108,8 @@ test("the selection toolbar stays beside the palette with both panes open", asyn
   await openEmptyDesign(page);
   await pasteText(page, "Web -> Orders service -> Orders DB");
   await page.getByRole("button", { name: "Text", exact: true }).click();
+  // The text editor takes the focus when it has loaded, which hides the toolbar.
+  await expect(page.getByRole("textbox", { name: "Design text" })).toBeFocused();
   await analysisButton(page).click();
   await componentNode(page, "Web").click();
   await page.keyboard.press("ControlOrMeta+a");
