@@ -3,6 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
+import { findExceededLimit } from "#src/analysis/risks/exceeded-limit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
@@ -93,4 +94,12 @@ test("adds partitions along with consumers that would otherwise be idle", () => 
 test("rejects a fix that leaves a risk outside the steady state unchanged", () => {
   const { assessment } = tryFix(checkout, "external.slow", { nodeSettings: { api: { instances: 2 } } });
   expect(assessment).toEqual({ outcome: "rejected", explanation: "It doesn't reduce the risk." });
+});
+
+test("rejects a change that adds an overloaded component, without showing its ID", () => {
+  const design = chain({ log: ["queue"] });
+  const after = stateOf(chain({ log: ["queue"], "log-worker": ["worker"] })).report;
+  expect(findExceededLimit(design, { before: stateOf(design).report, after })).toBe(
+    "the new component would be overloaded",
+  );
 });

@@ -1,6 +1,7 @@
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -86,7 +87,7 @@ function* componentLimits(design: Design, { before, after }: ReportChange, maxUt
   const saturatesAt = new Map(before.breakingLoads.map(({ node, load }) => [node, load]));
   for (const { node, load } of after.breakingLoads) {
     if (load <= after.load && (saturatesAt.get(node) ?? Number.POSITIVE_INFINITY) > before.load)
-      yield `${nodeName(design, node)} would be overloaded`;
+      yield `${design.nodes.has(ownerId(node)) ? nodeName(design, node) : "the new component"} would be overloaded`;
   }
 }
 
