@@ -259,3 +259,10 @@ it("says that the downtime of a sharded database counts any shard", () => {
     /at least one shard down about 6.h a year/,
   );
 });
+
+it("advises a third member, and not a second instance, for a cluster of two", () => {
+  const { risks } = reportOf(sketchFrom("users 50/s -> api -> vault x2"));
+  const outage = risks.find(({ rule }) => rule === "structure.single-point-of-failure");
+  expect(outage?.prevention).toMatch(/^Run at least three members/);
+  expect(outage?.evidence).not.toHaveProperty("instances");
+});

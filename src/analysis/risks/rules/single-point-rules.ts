@@ -72,6 +72,11 @@ function isPlatformService(node: NodeFacts): boolean {
   return isManaged(node) && node.kind !== "payment-provider" && !(node.role === "external" && isNoticeable);
 }
 
+/** A cluster that elects a leader is one instance, whatever its number of members. */
+function membersOf(node: NodeFacts): number {
+  return (node.electsLeader ? numericSetting(node, "members") : null) ?? 1;
+}
+
 function adviceFor(node: NodeFacts | undefined): Pick<Finding, "response" | "prevention" | "fix"> {
   if (node === undefined)
     return {
@@ -84,6 +89,11 @@ function adviceFor(node: NodeFacts | undefined): Pick<Finding, "response" | "pre
       prevention: mayBeBuffered(node)
         ? "Have producers buffer messages on disk or in an outbox."
         : "Give its callers a fallback, such as cached responses or a deployment in another region.",
+    };
+  if (membersOf(node) > 1)
+    return {
+      response: "Restore the failed member.",
+      prevention: "Run at least three members, or give its callers a fallback.",
     };
   const isSharded = node.metrics.partitions > 1;
   const hasReplica = !isSharded && node.store?.oneLost.remedy === "failover";
@@ -139,7 +149,7 @@ function describeDependency(
     evidence: {
       availability,
       journeysLost: outage.journeys.length,
-      ...(component && isSetToOne(component) && { instances: 1 }),
+      ...(component && isSetToOne(component) && membersOf(component) === 1 && { instances: 1 }),
     },
     ...adviceFor(component),
   };
