@@ -3,6 +3,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { countsQueries } from "#src/core/results/loads-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -127,6 +128,17 @@ export function shardColumns(shares: readonly number[], load: DatabaseLoad | nul
   });
 }
 
+/** Returns the unit of the primaries' rates, for the total and for the row of shards. */
+export function primaryRateLabels(
+  report: AnalysisReport | null,
+  id: string,
+  isWriteOnly: boolean,
+): { readonly unit: string; readonly title: string } {
+  if (isWriteOnly) return { unit: "writes/s", title: "Writes/s" };
+  const isQueries = countsQueries(itemById(report?.nodes ?? [], id) ?? {});
+  return isQueries ? { unit: "queries/s", title: "Queries/s" } : { unit: "req/s", title: "Requests/s" };
+}
+
 interface FailoverPlan {
   readonly successor: "replica" | "standby";
   readonly durationMs: number;
@@ -161,6 +173,9 @@ export function describePrimaryFailure(
   const isReadFromReplicas = replicasPerShard > 0 && (node.settings?.["readFrom"] ?? "primary") !== "primary";
   const requests = `${isReadFromReplicas ? "writes" : "requests"}${shards > 1 ? " to its shard" : ""}`;
   const recovery = outcome.remedy === "restart" ? "it's repaired" : `a ${plan?.successor ?? "replica"} is promoted`;
-  const others = shards > 1 ? " Other shards are unaffected." : "";
+  const isScattered = report.data.sharding.some((each) => each.node === node.id && each.scattered !== null);
+  const failsScattered = isScattered && !isReadFromReplicas;
+  const scope = failsScattered ? " So do reads that ask every shard." : " Other shards are unaffected.";
+  const others = shards > 1 ? scope : "";
   return `${subject}, ${requests} fail for ${formatDurationMs(outcome.downMs)} until ${recovery}.${others}`;
 }

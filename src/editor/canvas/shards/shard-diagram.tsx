@@ -8,6 +8,7 @@ import {
   analyzedLoad,
   describePrimaryFailure,
   failoverPlanOf,
+  primaryRateLabels,
   type ShardColumn,
   shardColumns,
   shardShares,
@@ -55,6 +56,7 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
   const columns = shardColumns(shardShares(node, kind, topology, report), load);
   const entityKeys = unique(holdingsOf(design, catalog, id).flatMap(({ key }) => key.field ?? []));
   const isWriteOnly = node.settings?.["readFrom"] === "replicas" && load?.replicas?.shardsDown === 0;
+  const rateLabels = primaryRateLabels(report, id, isWriteOnly);
   const failure = report && describePrimaryFailure(report, node, topology, failoverPlanOf(design, node, kind));
   return (
     <div
@@ -73,7 +75,7 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
         {load === null ? null : (
           <div className={styles["rates"]} data-stacked={layout.width < 800}>
             <span>
-              <b>{formatCount(load.primaries.ratePerSecond)}</b> {isWriteOnly ? "writes" : "req"}/s to{" "}
+              <b>{formatCount(load.primaries.ratePerSecond)}</b> {rateLabels.unit} to{" "}
               {shards > 1 ? "primaries" : "primary"}
             </span>
             {load.replicas === null ? null : (
@@ -109,7 +111,7 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
         <div className={styles["labels"]} aria-hidden="true">
           <div className={styles["columnHeader"]}>{shards > 1 ? <span>Traffic share</span> : null}</div>
           <div className={styles["primary"]}>
-            <TierLabels title="Primary" rate={isWriteOnly ? "Writes/s" : "Requests/s"} hasMetrics={load !== null} />
+            <TierLabels title="Primary" rate={rateLabels.title} hasMetrics={load !== null} />
           </div>
           {replicasPerShard === 0 ? null : (
             <div className={styles["replicas"]}>
