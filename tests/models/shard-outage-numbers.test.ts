@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
+import { describePrimaryFailure, primaryRateLabels } from "#src/analysis/metrics/diagrams/shard-diagram.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { predictedImpactChain } from "#src/analysis/risks/impact-chain.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, runToEnd } from "#src/core/util/collections.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
 
@@ -31,4 +33,41 @@ test.each([
 ])("counts the reads by %s that need a failed shard", (field, perSecond) => {
   const risk = ordersReadBy(field).report.risks.find(({ rule }) => rule === "database.primary-down");
   expect(risk?.evidence["readsPerSecond"]).toBeCloseTo(perSecond, 1);
+});
+
+test.each([
+  ["email", "queries/s", "So do reads that ask every shard."],
+  ["user_id", "req/s", "Other shards are unaffected."],
+])(
+  "the expanded card counts reads by %s in %s, and says what else a failed primary takes down",
+  (field, unit, scope) => {
+    const { design, report } = ordersReadBy(field);
+    const node = design.nodes.get("orders-postgres") ?? expect.unreachable();
+    expect(primaryRateLabels(report, node.id, false).unit).toBe(unit);
+    expect(describePrimaryFailure(report, node, { shards: 4, replicasPerShard: 0 }, null)).toContain(scope);
+  },
+);
+
+function cacheOutageAnswer(design: ReturnType<typeof sketchFrom>) {
+  const effects = [{ type: "down", target: "redis", forMs: 3_600_000 }] as const;
+  const answer = runToEnd(answerQuestion(solve(design), { type: "failure", effects }));
+  return answer.ok ? answer.value : expect.unreachable();
+}
+
+test.each([
+  ["email", "queries"],
+  ["user_id", "requests"],
+])("an answer counts the backlog of reads by %s in %s", (field, noun) => {
+  const { lists, notes } = cacheOutageAnswer(ordersReadBy(field).design);
+  const backlog = lists.find(({ title }) => title === "Backlogs")?.items[0]?.text;
+  expect(backlog).toMatch(new RegExp(`^Orders Postgres: up to .+ ${noun},`));
+  expect(notes.join(" ")).not.toContain("time out");
+});
+
+test("an answer names the timeout that fails more requests than the overload does", () => {
+  const design = sketchFrom(`users reads 2000/s -> alb -> api x4 -> redis 90% hit rate
+    api -> postgres x1 (1000 rps each): on miss`);
+  const { result, notes } = cacheOutageAnswer(design);
+  expect(result).toBe("All requests fail");
+  expect(notes.join(" ")).toMatch(/Calls from ALB to API time out after 1.min/);
 });

@@ -1,6 +1,7 @@
 import { assumedScalingMs } from "#src/analysis/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
+import { formatTimeout } from "#src/analysis/metrics/text/format-verdict.ts";
 import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { reportWithRows } from "#src/analysis/paths/service-reports.ts";
 import { outcomesOf } from "#src/analysis/transient/network-results.ts";
@@ -15,7 +16,7 @@ import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { isDown, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
-import { overloadedIds } from "#src/core/results/loads-report.ts";
+import { countsQueries, overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
@@ -85,7 +86,7 @@ function* buildAnswer(today: SolvedState, question: TimedQuestion, findsFixes: b
       ),
       ...list("Zone", steady ? describeZoneLosses(design, steady) : []),
       ...list("Fallbacks", fallbacks),
-      ...listsOf(design, result, outage !== null),
+      ...listsOf(state, result, outage !== null),
       ...list("Recovery time objective", describeRecoveryObjective(design, outage?.meetsRecoveryTime ?? null)),
     ],
     notes: [...notes, ...notesOf(state, effects, result)],
@@ -116,7 +117,11 @@ function describeRecoveryObjective({ requirements }: Design, isMet: boolean | nu
   return isMet === null ? [] : [`${isMet ? "Meets" : "Misses"} the RTO of ${objective}.`];
 }
 
-function listsOf(design: Design, { impact, rows }: RowImpact, showsCounts: boolean): readonly AnswerList[] {
+function listsOf(
+  { design, report }: SolvedState,
+  { impact, rows }: RowImpact,
+  showsCounts: boolean,
+): readonly AnswerList[] {
   const failing = rows.filter((each) => failedCountOf(each) > 1).sort(descending(failedShareOf));
   // Skip the few requests that blocked callers keep in a queue.
   const backlogs = impact.backlogs.filter(
@@ -140,7 +145,10 @@ function listsOf(design: Design, { impact, rows }: RowImpact, showsCounts: boole
             : recoveryMs === 0
               ? `drains within the ${duration(impact.durationMs)}`
               : `${left}empty ${duration(recoveryMs)} after it ends`;
-        return `${nodeName(design, node)}: up to ${count(peak)} ${broker === undefined ? "requests" : broker === node ? "messages" : `messages in ${nodeName(design, broker)}`}, ${end}`;
+        const requests = countsQueries(itemById(report.nodes, node) ?? {}) ? "queries" : "requests";
+        const place = broker === undefined || broker === node ? "" : ` in ${nodeName(design, broker)}`;
+        const items = broker === undefined ? requests : "messages";
+        return `${nodeName(design, node)}: up to ${count(peak)} ${items}${place}, ${end}`;
       }),
     ),
     ...list(
@@ -178,6 +186,7 @@ function notesOf(
   );
   const cold = effects.find(({ type }) => type === "cold");
   const steady = deadlineMs > 0 ? designOutcome(settled.report().journeys) : null;
+  const timeout = deadlineMs > 0 ? settled.report().verdict.overloadTimeout : undefined;
   const emptied = report.nodes.filter(({ id, cache }) => cache && settled.compiled.state.down.has(id));
   const isAuto = (id: string): boolean => itemById(timed.normal.loads(), id)?.autoSized === true;
   return [
@@ -196,6 +205,7 @@ function notesOf(
       `Assumes that auto-sized components add or replace instances within ${duration(assumedScalingMs)}.`,
     effects.some(({ type }) => type === "traffic") &&
       "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
+    timeout !== undefined && `${formatTimeout(design, timeout)}, so requests fail even if they're served later.`,
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. Until the wait is that long, requests are only slow.`,
     deadlineMs >= maxRequestWaitMs &&
