@@ -146,9 +146,9 @@ function listsOf(
               ? `drains within the ${duration(impact.durationMs)}`
               : `${left}empty ${duration(recoveryMs)} after it ends`;
         const requests = countsQueries(itemById(report.nodes, node) ?? {}) ? "queries" : "requests";
-        const place = broker === undefined || broker === node ? "" : ` in ${nodeName(design, broker)}`;
+        const location = broker === undefined || broker === node ? "" : ` in ${nodeName(design, broker)}`;
         const items = broker === undefined ? requests : "messages";
-        return `${nodeName(design, node)}: up to ${count(peak)} ${items}${place}, ${end}`;
+        return `${nodeName(design, node)}: up to ${count(peak)} ${items}${location}, ${end}`;
       }),
     ),
     ...list(
