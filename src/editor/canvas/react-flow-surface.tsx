@@ -3,9 +3,9 @@ import {
   BackgroundVariant,
   type EdgeChange,
   type EdgeTypes,
+  type NodeChange,
   type NodeTypes,
   ReactFlow,
-  SelectionMode,
   useStoreApi,
 } from "@xyflow/react";
 import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState } from "react";
@@ -23,6 +23,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { isWithin } from "#src/editor/widgets/dom-events.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
+import { useAreaSelection } from "./area-selection.ts";
 import { ReparentFlash } from "./arrange/reparent-flash.tsx";
 import { canStartAutoPan } from "./auto-pan.ts";
 import styles from "./canvas.module.css";
@@ -36,7 +37,7 @@ import { CallOrder } from "./edges/call-order.tsx";
 import { ConnectionEdge } from "./edges/connection-edge.tsx";
 import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
-import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
+import { findBundledEdgeAt, useEdgeBundling } from "./edges/use-edge-bundling.ts";
 import { clientPoint, focusItem, itemIdAt } from "./focus.ts";
 import { ContainerNode } from "./groups/container-node.tsx";
 import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
@@ -110,7 +111,7 @@ export function FlowSurface() {
       panActivationKeyCode={null}
       multiSelectionKeyCode={null}
       selectionOnDrag={tool === "select" && !isTouch && !isSpaceHeld}
-      selectionMode={SelectionMode.Partial}
+      paneClickDistance={3}
       panOnDrag={isPanning || (isTouch && inkToolOf(tool) !== "area") ? bothButtons : middleButton}
       panOnScroll
       panOnScrollSpeed={1}
@@ -153,6 +154,7 @@ const layers = (
 function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
   const tools = useCanvasTools();
   const flowStore = useStoreApi();
+  useAreaSelection(tools);
   return useMemo(() => {
     const { canvas, session, view } = tools;
 
@@ -188,10 +190,14 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         session.select(on.type === "node" ? [on.id] : [], on.type === "edge" ? withMergedEdges(session, [on.id]) : []);
       canvas.setState({ menu: { point: clientPoint(event), on } });
     };
+    // During a press on empty canvas, `useAreaSelection` and `onPaneClick` decide the selection.
+    const isPanePressed = (): boolean => flowStore.getState().userSelectionRect !== null;
     return {
-      onNodesChange: canvas.changeNodes,
-      onEdgesChange: (changes: readonly EdgeChange[]) =>
-        canvas.changeEdgeSelection(changes.filter((change) => change.type === "select")),
+      onNodesChange: (changes: readonly NodeChange<FlowNode>[]) =>
+        canvas.changeNodes(isPanePressed() ? changes.filter(({ type }) => type !== "select") : changes),
+      onEdgesChange: (changes: readonly EdgeChange[]) => {
+        if (!isPanePressed()) canvas.changeEdgeSelection(changes.filter((change) => change.type === "select"));
+      },
       onNodeMouseEnter: ({ buttons }: MouseEvent, { id, type }: FlowNode) => {
         // Skip hover updates during a zoomed-out drag, because every move enters a different node.
         if (buttons === 0 || canvas.getState().detail === "full")
@@ -201,7 +207,6 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (canvas.getState().hovered !== null) canvas.setState({ hovered: null, isComponentHovered: false });
       },
       onEdgeClick: () => resumeInspector(session),
-      onSelectionEnd: () => selectBundledEdges(tools),
       // Use the same event types as React Flow's drag, because other events round coordinates differently.
       onMouseDownCapture: onPointerDown,
       onTouchStartCapture: onPointerDown,
@@ -265,6 +270,8 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         const point = view.toCanvas(clientPoint(event));
         if (applyToolAt(tools, point, event.shiftKey)) return;
         const edge = findBundledEdgeAt(tools, point);
+        // A Shift-click that misses its item keeps the selection.
+        if (edge === null && extendsSelection(event)) return;
         // React Flow clears the selection after this handler, so select in a microtask.
         if (edge !== null) return queueMicrotask(() => session.select([], withMergedEdges(session, [edge])));
         const container = containerAt(design, canvas.getState().boxes, isContainerKind, point);

@@ -231,3 +231,21 @@ export function useOnZoom(listener: (zoom: number) => void): void {
     });
   }, [store, listener]);
 }
+
+/** Called when a drag on empty canvas starts. It returns a function that gets each new area, in canvas units. */
+export type AreaDragListener = (isExtending: boolean) => (area: Box) => void;
+
+export function useOnAreaDrag(listener: AreaDragListener): void {
+  const store = useStoreApi();
+  useLayoutEffect(() => {
+    let onMove: ((area: Box) => void) | undefined;
+    return store.subscribe((state, before) => {
+      const rect = state.userSelectionRect;
+      if (!state.userSelectionActive || rect === null || rect === before.userSelectionRect) return;
+      if (!before.userSelectionActive) onMove = listener(state.multiSelectionActive);
+      const [x, y, zoom] = state.transform;
+      const topLeft = { x: (rect.x - x) / zoom, y: (rect.y - y) / zoom };
+      onMove?.({ ...topLeft, width: rect.width / zoom, height: rect.height / zoom });
+    });
+  }, [store, listener]);
+}

@@ -48,3 +48,9 @@ export const fiveComponents: DesignCase = toCase(
   "five-components.line.txt",
   "users 2000/s -> load balancer -> api -> redis cache, postgres",
 );
+
+/** A cloud diagram without traffic, with nested containers, icons, numbered steps, and types guessed from names. */
+export const awsStore: DesignCase = toCase(
+  "aws-store.plimsoll.json",
+  readFileSync(new URL("aws-store.plimsoll.json", import.meta.url), "utf8"),
+);

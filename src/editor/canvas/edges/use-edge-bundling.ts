@@ -2,8 +2,6 @@ import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { edgeStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { idsOf } from "#src/core/util/collections.ts";
-import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
@@ -42,13 +40,4 @@ export function useEdgeBundling(): { readonly single: FlowEdge[]; readonly bundl
 export function findBundledEdgeAt({ canvas }: CanvasTools, point: Position): string | null {
   const state = canvas.getState();
   return isBundled(state) ? findEdgeAt(state.routes, point) : null;
-}
-
-/** Adds the edges of box-selected nodes to the selection, because React Flow can't select merged edges. */
-export function selectBundledEdges({ canvas, session }: CanvasTools): void {
-  const state = canvas.getState();
-  if (!isBundled(state)) return;
-  const { selectedNodes } = session.getState();
-  const touched = state.edges.filter(({ source, target }) => selectedNodes.has(source) || selectedNodes.has(target));
-  session.select(selectedNodes, withMergedEdges(session, idsOf(touched)));
 }

@@ -1,0 +1,66 @@
+import { useCallback } from "react";
+import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
+import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { type Box, containsBox, containsPoint, translate } from "#src/core/design/geometry/box.ts";
+import { childrenOf } from "#src/core/design/queries.ts";
+import { idsOf } from "#src/core/util/collections.ts";
+import type { Selection } from "#src/editor/session/undo-history.ts";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import type { CanvasTools } from "./canvas-context.ts";
+import type { CanvasState } from "./canvas-state.ts";
+import { type AreaDragListener, useOnAreaDrag } from "./react-flow-viewport.ts";
+
+type Drawing = Pick<CanvasState, "boxes" | "groups" | "routes">;
+
+/** Returns the items that an area encloses, with the connections that it encloses or that join two of those items. */
+export function findItemsInArea({ boxes, groups, routes }: Drawing, area: Box): Selection {
+  const { design } = groups;
+  const isEnclosed = (id: string): boolean => {
+    const members = membersOfHiddenGroup(design, id);
+    if (members.length > 0) return members.every(isEnclosed);
+    const box = boxes.get(id);
+    return box !== undefined && containsBox(area, visibleBoxOf(design, id, box));
+  };
+  const nodes = new Set([...boxes.keys()].filter(isEnclosed));
+  const edges = [...design.edges.values()].filter(({ id, source, target }) => {
+    if (nodes.has(source) && nodes.has(target)) return true;
+    return routes.get(id)?.points.every((point) => containsPoint(area, point));
+  });
+  return { nodes, edges: new Set(idsOf(edges)) };
+}
+
+/** A user can't see the border of such a group, so its members stand for it. */
+function membersOfHiddenGroup(design: Design, id: string): readonly string[] {
+  const node = design.nodes.get(id);
+  if (node === undefined || !isHiddenGroup(node)) return [];
+  const annotations = [...design.annotations.values()].filter(({ parent }) => parent === id);
+  return idsOf([...childrenOf(design, id), ...annotations]);
+}
+
+/** A card in the Icon style has an invisible margin. */
+function visibleBoxOf(design: Design, id: string, box: Box): Box {
+  const node = design.nodes.get(id);
+  const icon = node && bareIconBox(node);
+  return icon === undefined ? box : { ...icon, ...translate(icon, box) };
+}
+
+/**
+ * Updates the selection while the user drags out an area. React Flow only draws the area, because it would select every
+ * connection of an item, wherever that leads.
+ */
+export function useAreaSelection({ canvas, session }: CanvasTools): void {
+  const startDrag = useCallback<AreaDragListener>(
+    (isExtending) => {
+      const { selectedNodes, selectedEdges } = session.getState();
+      const keptNodes = isExtending ? selectedNodes : [];
+      const keptEdges = isExtending ? selectedEdges : [];
+      return (area) => {
+        const { nodes, edges } = findItemsInArea(canvas.getState(), area);
+        session.select([...keptNodes, ...nodes], [...keptEdges, ...withMergedEdges(session, [...edges])]);
+      };
+    },
+    [canvas, session],
+  );
+  useOnAreaDrag(startDrag);
+}
