@@ -31,9 +31,9 @@ function droppedInput({ dataTransfer, clientX: x, clientY: y }: DragEvent): Impo
 }
 
 /** Returns the pasted text, unless it's meant for a text field or a dialog. Several lines never fit in quick add. */
-function pastedText({ clipboardData, target }: ClipboardEvent): string {
+function pastedText({ clipboardData }: ClipboardEvent): string {
   const text = clipboardData?.getData("text/plain").trim() ?? "";
-  const field = target instanceof Element ? target.closest("input, textarea, dialog") : null;
+  const field = document.activeElement?.closest("input, textarea, dialog") ?? null;
   return field === null || (field.hasAttribute("data-imports-pasted-files") && text.includes("\n")) ? text : "";
 }
 

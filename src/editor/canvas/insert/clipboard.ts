@@ -25,6 +25,8 @@ import { annotationFromText } from "./pasted-text.ts";
 
 const clipboardBlockedMessage = "The browser blocked clipboard access. Use Ctrl+C, Ctrl+X, and Ctrl+V instead.";
 
+const textFields = "textarea, input:not([type=checkbox], [type=radio], [type=range])";
+
 interface ClipboardContent {
   /** Plain text for pasting into other apps, such as a chat, a commit message, or a ticket. */
   readonly plain: string;
@@ -172,7 +174,7 @@ export function useClipboardKeys(tools: CanvasTools, isEnabled: boolean): void {
     if (!isEnabled) return;
     const { session } = tools;
     function onCopyOrCut(event: ClipboardEvent): void {
-      if (isInTextFieldOrDialog(event.target) || hasSelectedText()) return;
+      if (isInTextFieldOrDialog() || hasSelectedText()) return;
       const content = serializeSelection(session);
       if (content === null || event.clipboardData === null) return;
       event.clipboardData.setData("text/plain", content.plain);
@@ -186,7 +188,7 @@ export function useClipboardKeys(tools: CanvasTools, isEnabled: boolean): void {
       isPlainTextPaste = key.toLowerCase() === "v" && shiftKey && (ctrlKey || metaKey);
     }
     function onPaste(event: ClipboardEvent): void {
-      if (isInTextFieldOrDialog(event.target)) return;
+      if (isInTextFieldOrDialog()) return;
       const { clipboardData } = event;
       const plainText = clipboardData?.getData("text/plain") ?? "";
       if (isPlainTextPaste && plainText.trim() !== "") {
@@ -224,10 +226,11 @@ function isEmptyOrUrl(text: string): boolean {
   return /^\s*(?:(?:https?|file|data):\S*\s*)?$/.test(text);
 }
 
-function isInTextFieldOrDialog(target: EventTarget | null): boolean {
-  return (
-    isDialogOpen() || (target instanceof HTMLElement && (target.isContentEditable || target.matches("input, textarea")))
-  );
+/** A clipboard event's target is wherever the caret last was, which can be a field that doesn't have focus. */
+function isInTextFieldOrDialog(): boolean {
+  const focused = document.activeElement;
+  if (isDialogOpen()) return true;
+  return focused instanceof HTMLElement && (focused.isContentEditable || focused.matches(textFields));
 }
 
 /** Returns true if the user has selected text on the page, which takes priority over the canvas selection. */
