@@ -1,8 +1,10 @@
+import { catalog } from "#library/catalog.ts";
 import { journeysByNode } from "#src/analysis/inference/check-traffic.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { connectionName } from "#src/core/design/names.ts";
+import { connectionName, nodeName } from "#src/core/design/names.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { componentGuesses } from "./component-guesses.ts";
@@ -11,7 +13,8 @@ import { rateGuesses } from "./rate-guesses.ts";
 
 /**
  * Returns a sentence for each guess that an edit changed on an item that it didn't touch and that already had traffic.
- * If a connection's new label caused them, that connection's guess comes first.
+ * A new type shows on the canvas, so it counts without traffic too. If a connection's new label caused the changes, that
+ * connection's guess comes first.
  * @param edited the design after the edit, with its earlier guesses
  * @param after the design with its updated guesses
  */
@@ -29,8 +32,9 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
     const old = edited.nodes.get(node.id);
     if (old === undefined || old === node || !isUntouched("nodes", node.id) || !traffic().has(node.id)) return [];
     const labels = componentGuesses(edited, old).map(({ label }) => label);
-    return componentGuesses(after, node).filter(({ label }) => !labels.includes(label));
+    return componentGuesses(after, node).filter(({ type, label }) => type !== "type" && !labels.includes(label));
   });
+  const types = changedTypes(edited, after).filter(({ id }) => isUntouched("nodes", id));
   const changedGuess = (edge: DesignEdge): { subject: string; label: string } | [] => {
     const old = edited.edges.get(edge.id);
     if (old === undefined || old === edge) return [];
@@ -44,12 +48,21 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
   };
   const edges = [...after.edges.values()];
   const connections = edges.filter(({ id }) => isUntouched("edges", id)).flatMap(changedGuess);
-  const elsewhere = [...rates, ...connections, ...components];
+  const elsewhere = [...types, ...rates, ...connections, ...components];
   if (elsewhere.length === 0) return [];
   const relabeled = edges.filter(({ id, name }) => before.edges.has(id) && before.edges.get(id)?.name !== name);
   return [...relabeled.flatMap(changedGuess), ...elsewhere].map(
     ({ subject, label }) => `The guess for ${subject} is now “${label}”.`,
   );
+}
+
+/** Leaves out a generic box, which only has a type while traffic reaches it. */
+function changedTypes(edited: Design, after: Design): readonly Record<"id" | "subject" | "label", string>[] {
+  return [...after.nodes.values()].flatMap(({ id, kind }) => {
+    const oldKind = edited.nodes.get(id)?.kind ?? kind;
+    if (oldKind === kind || oldKind === "undecided" || kind === "undecided") return [];
+    return { id, subject: nodeName(after, id), label: inSentence(catalog.get(kind)?.title ?? kind) };
+  });
 }
 
 /** Returns the guessed values that decide how many of a journey's requests use a connection. */

@@ -1,12 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { reverseConnection } from "#src/analysis/editing/drawing/reverse-connection.ts";
 import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
-import {
-  buildReversedEdge,
-  invalidCallReason,
-  reverseEdge,
-  setDrawnOnly,
-} from "#src/core/design/commands/rewire-commands.ts";
+import { buildReversedEdge, invalidCallReason, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { connectionName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -83,10 +79,8 @@ export function edgeActions(tools: CanvasTools): readonly Action[] {
       run: withSelectedEdge((edge, design) => {
         const { droppedSettings } = buildReversedEdge(design, edge, kindDirectory);
         const removedSuffix = droppedSettings.length === 0 ? "" : ` and remove “${joinWithAnd(droppedSettings)}”`;
-        session.runOrNotify(`Reverse ${connectionName(design, edge)}${removedSuffix}`, reverseEdge, {
-          id: edge.id,
-          kinds: kindDirectory,
-        });
+        const label = `Reverse ${connectionName(design, edge)}${removedSuffix}`;
+        session.runOrNotify(label, reverseConnection, { id: edge.id });
         notifyIfDrawnOnly(session, edge.id);
       }),
     },
