@@ -4,7 +4,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { drawnSteps, edgeStepNumbers, withStoredSteps } from "#src/analysis/appearance/drawn-steps.ts";
 import { liveText } from "#src/analysis/appearance/live-tables.ts";
 import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
-import { routeScene, styledEdges } from "#src/analysis/appearance/styled-edges.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import {
@@ -24,13 +24,13 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { hasSameStyles } from "#src/editor/canvas/edges/edge-routes.ts";
 import { formats } from "#src/io/formats/formats.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { awsSketch } from "#tests/support/io/aws-sketch.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { awsStore } from "#tests/support/realistic/realistic-designs.ts";
 
 function edit<Args>(design: Design, command: Command<Args>, args: Args): Design {
   const edited = command(design, args);
@@ -217,14 +217,12 @@ test("the sequence view has the diagram's numbers for async calls and unequal zo
   }
 });
 
-test("numbered connections leave their trunk", () => {
-  const countPorts = (design: Design): number => {
-    const routes = routeScene(
-      sceneOf(design, () => false),
-      catalog,
-    );
-    return new Set(["to-lock", "to-stripe", "to-orders"].map((id) => routes.get(id)?.points[0]?.y)).size;
-  };
-  expect([sketch, numbered].map(countPorts)).toEqual([1, 3]);
-  expect(hasSameStyles(styledEdges(numbered, catalog), styledEdges(sketch, catalog))).toBe(false);
+test("adding or clearing step numbers reroutes no line", () => {
+  const routesOf = (design: Design) => routeScene(sceneOf(design, kindDirectory.isContainer), catalog);
+  for (const design of [numbered, awsStore.open()]) {
+    const cleared = edit(design, clearSteps, null);
+    expect(edgeStepNumbers(design, catalog).size).toBeGreaterThan(edgeStepNumbers(cleared, catalog).size);
+    expect([...routesOf(design).values()].some(({ sharedEnd }) => sharedEnd)).toBe(true);
+    expect(routesOf(design)).toEqual(routesOf(cleared));
+  }
 });

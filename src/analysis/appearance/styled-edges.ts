@@ -11,7 +11,6 @@ import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { edgeStepNumbers } from "./drawn-steps.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
 
 /** The style doesn't depend on a report, so that routes don't change when an analysis arrives. */
@@ -19,30 +18,22 @@ export function drawnStyleOf(design: Design, catalog: Catalog, edgeId: string): 
   return computeStyles(design, catalog).get(edgeId) ?? "dotted";
 }
 
-/**
- * Returns the connections that a diagram shows, with the styles that let `routeEdges` merge them. Pass `whole` if
- * `design` is a part of it.
- */
-export function styledEdges(design: Design, catalog: Catalog, whole = design): readonly EdgeEnds[] {
-  const {
-    design: { nodes, edges },
-    merged,
-  } = collapsedViewOf(design);
-  const numbers = edgeStepNumbers(whole, catalog);
+/** Returns the connections that a diagram shows, with the styles that let `routeEdges` merge them. */
+export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds[] {
+  const { nodes, edges } = collapsedViewOf(design).design;
   return Array.from(edges.values(), (edge) => ({
     style: drawnStyleOf(design.shown?.main ?? design, catalog, edge.id),
-    isNumbered: (merged.get(edge.id) ?? [edge]).some(({ id }) => numbers.has(id)),
     shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
     ...edge,
   }));
 }
 
 /** Routes a scene's connections as the canvas does. */
-export function routeScene(scene: Scene, catalog: Catalog, whole?: Design): ReadonlyMap<string, EdgeRoute> {
+export function routeScene(scene: Scene, catalog: Catalog): ReadonlyMap<string, EdgeRoute> {
   const frames = scene.annotations.filter(({ annotation }) => annotation.type === "frame");
   const areas = [...scene.containers, ...scene.backdrops.values()].map(({ id, box }) => ({ ...box, id }));
   const groups = [...areas, ...frames.map(({ box }) => box)];
-  return routeEdges(scene.obstacles, styledEdges(scene.design, catalog, whole), groups);
+  return routeEdges(scene.obstacles, styledEdges(scene.design, catalog), groups);
 }
 
 function sendsOnlyBatches(design: Design, catalog: Catalog, edgeId: string): boolean {

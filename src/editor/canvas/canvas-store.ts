@@ -129,7 +129,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
     const edgesBefore = routedEdges;
-    routedEdges = styledEdges(design, catalog, whole);
+    routedEdges = styledEdges(design, catalog);
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
     stored = indexById(storedNodes);
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";

@@ -173,7 +173,7 @@ export function drawDiagram(
   const backdrop = backdropOf(palette, background);
   const appearance = diagramAppearance(design, catalog, report, groups, options);
   const { isSketch, fullReport, journey } = appearance;
-  const routes = routeScene(scene, catalog, design);
+  const routes = routeScene(scene, catalog);
   const zoom = fitsColumn ? columnZoomOf(scene.bounds, isSketch) : (options.zoom ?? 1);
   const level = isOverview ? "small" : detailLevelAt(fitsColumn ? 1 : zoom);
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);

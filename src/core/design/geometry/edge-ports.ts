@@ -15,8 +15,6 @@ export interface EdgeEnds extends LineStyle {
   readonly route?: readonly PinnedSegment[] | undefined;
   /** Only edges with the same style merge. An edge without one never does. */
   readonly style?: StrokeStyle;
-  /** An edge with a step number never merges, so that its disc is on only one line. */
-  readonly isNumbered?: boolean;
   readonly color?: Color;
   readonly shapes?: { readonly [End in EdgeEnd]?: Shape | undefined } | undefined;
 }

@@ -12,11 +12,7 @@ import { type EdgeEnd, type EdgeEnds, isLongSide, offsetOf, type SidedEdge, type
 export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Trunk> {
   const mergeable = edges.filter(
     ({ edge, isTurned }) =>
-      !isTurned &&
-      !edge.isNumbered &&
-      edge.style !== undefined &&
-      edge.source !== edge.target &&
-      (edge.route ?? []).length === 0,
+      !isTurned && edge.style !== undefined && edge.source !== edge.target && (edge.route ?? []).length === 0,
   );
   const straightEdges = new Map<string, SidedEdge>();
   for (const sided of edges.filter((one) => offsetOf(one) === 0))
@@ -50,8 +46,8 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
   return trunks;
 }
 
-function styleKeyOf({ style, color, dash, weight = "thin", heads = "end", isNumbered }: EdgeEnds): string {
-  return `${style} ${color} ${dash ?? style} ${weight} ${heads} ${isNumbered}`;
+function styleKeyOf({ style, color, dash, weight = "thin", heads = "end" }: EdgeEnds): string {
+  return `${style} ${color} ${dash ?? style} ${weight} ${heads}`;
 }
 
 /** Orders a route's points from its shared end. */

@@ -176,11 +176,9 @@ function isSameLine(first: readonly Position[], second: readonly Position[]): bo
   );
 }
 
-/** An edge must leave its trunk if its style changes or it gets a step number. */
+/** An edge must leave its trunk if its style changes. */
 export function hasSameStyles(edges: readonly EdgeEnds[], before: readonly EdgeEnds[]): boolean {
-  return edges.every(
-    ({ style, isNumbered }, index) => style === before[index]?.style && isNumbered === before[index]?.isNumbered,
-  );
+  return edges.every(({ style }, index) => style === before[index]?.style);
 }
 
 const nodeFields: readonly (keyof DesignNode)[] = ["parent", "kind", "collapsed", "position", "size", "shape"];
