@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import { flushSync } from "react-dom";
+import { callAll } from "#src/core/util/listeners.ts";
 import type { RegisteredAction } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -28,9 +29,15 @@ interface FirstKeystroke {
   atMs: number;
   /** The tool to restore if the keystroke turns out to be text. */
   readonly previousTool: SessionState["tool"];
-  /** Timer that delays an irreversible shortcut, in case the keystroke starts a word. */
-  deferredTimer?: ReturnType<typeof setTimeout>;
 }
+
+/** A shortcut that waits, in case its keystroke starts a word. */
+interface DeferredShortcut {
+  readonly run: () => void;
+  readonly timer: ReturnType<typeof setTimeout>;
+}
+
+const modifierKeys: ReadonlySet<string> = new Set(["Shift", "Control", "Alt", "AltGraph", "Meta", "CapsLock"]);
 
 /** Treats two quick letters or digits as text. The text renames the selected item, or else goes to quick add. */
 export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): void {
@@ -41,6 +48,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
     if (frame === null) return;
     const { session } = tools;
     let first: FirstKeystroke | null = null;
+    let deferred: DeferredShortcut | null = null;
     const replayed = new WeakSet<Event>();
 
     function onKeyDown(event: KeyboardEvent): void {
@@ -52,6 +60,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       const { saveState, tool } = session.getState();
       const isLetter = isLetterKey(event) && isCanvasKeyTarget(event.target, frame) && saveState.state !== "read-only";
       const isTyping = before !== null && event.timeStamp - before.atMs < typingIntervalMs;
+      if (!(isLetter && isTyping) && !modifierKeys.has(event.key)) runDeferred();
       if (!isLetter || isDialogOpen()) return;
       if (isTyping || !singleLetterKeys.isOn()) {
         event.preventDefault();
@@ -73,15 +82,36 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       const { target } = event;
       const replay = new KeyboardEvent("keydown", event);
       replayed.add(replay);
-      started.deferredTimer = setTimeout(() => target?.dispatchEvent(replay), typingIntervalMs);
+      deferred = { run: () => target?.dispatchEvent(replay), timer: setTimeout(runDeferred, typingIntervalMs) };
     }
 
-    function revertShortcut({ previousTool, deferredTimer }: FirstKeystroke): void {
-      clearTimeout(deferredTimer);
+    function takeDeferred(): DeferredShortcut | null {
+      const taken = deferred;
+      clearTimeout(taken?.timer);
+      deferred = null;
+      return taken;
+    }
+
+    /** Also runs before a click or another key, because those can change the selection that the shortcut was for. */
+    function runDeferred(): void {
+      takeDeferred()?.run();
+    }
+
+    function revertShortcut({ previousTool }: FirstKeystroke): void {
+      takeDeferred();
       session.setTool(previousTool);
     }
 
-    return listen(window, "keydown", onKeyDown, true);
+    function onPointerDown(): void {
+      first = null;
+      runDeferred();
+    }
+
+    const subscriptions = [
+      listen(window, "keydown", onKeyDown, true),
+      listen(window, "pointerdown", onPointerDown, true),
+    ];
+    return () => callAll(subscriptions);
   }, [tools, frame, actionStore]);
 }
 
