@@ -17,7 +17,7 @@ function canvasOf(design: Design) {
     routes: state.routes,
     around: (ids: readonly string[], margin = 4) => expandBox(boundingBoxOf(lookUpAll(state.boxes, ids)), margin),
     select(area: Box) {
-      const { nodes, edges } = findItemsInArea(state, area);
+      const { nodes, edges } = findItemsInArea(state, new Map(), area);
       return [...nodes, ...edges].sort();
     },
   };

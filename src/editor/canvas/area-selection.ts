@@ -1,20 +1,31 @@
 import { useCallback } from "react";
 import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
+import { visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, containsBox, containsPoint, translate } from "#src/core/design/geometry/box.ts";
+import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { Selection } from "#src/editor/session/undo-history.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import type { CanvasState } from "./canvas-state.ts";
+import { cardDecorationsSlice } from "./edges/sync-card-decorations.ts";
 import { type AreaDragListener, useOnAreaDrag } from "./react-flow-viewport.ts";
 
 type Drawing = Pick<CanvasState, "boxes" | "groups" | "routes">;
 
-/** Returns the items that an area encloses, with the connections that it encloses or that join two of those items. */
-export function findItemsInArea({ boxes, groups, routes }: Drawing, area: Box): Selection {
+/**
+ * Returns the items that an area encloses, with the connections that it encloses or that join two of those items.
+ * @param decorations each card's icon, stack, and tags, which decide where its lines visibly end
+ */
+export function findItemsInArea(
+  { boxes, groups, routes }: Drawing,
+  decorations: ReadonlyMap<string, CardDecorations>,
+  area: Box,
+): Selection {
   const { design } = groups;
   const isEnclosed = (id: string): boolean => {
     const members = membersOfHiddenGroup(design, id);
@@ -23,9 +34,13 @@ export function findItemsInArea({ boxes, groups, routes }: Drawing, area: Box): 
     return box !== undefined && containsBox(area, visibleBoxOf(design, id, box));
   };
   const nodes = new Set([...boxes.keys()].filter(isEnclosed));
-  const edges = [...design.edges.values()].filter(({ id, source, target }) => {
+  const edges = [...design.edges.values()].filter((edge) => {
+    const { id, source, target } = edge;
     if (nodes.has(source) && nodes.has(target)) return true;
-    return routes.get(id)?.points.every((point) => containsPoint(area, point));
+    const route = routes.get(id);
+    if (route === undefined) return false;
+    const line = visiblePoints(edge, route.points, boxes, [decorations.get(source), decorations.get(target)]);
+    return line.every((point) => containsPoint(area, point));
   });
   return { nodes, edges: new Set(idsOf(edges)) };
 }
@@ -56,7 +71,8 @@ export function useAreaSelection({ canvas, session }: CanvasTools): void {
       const keptNodes = isExtending ? selectedNodes : [];
       const keptEdges = isExtending ? selectedEdges : [];
       return (area) => {
-        const { nodes, edges } = findItemsInArea(canvas.getState(), area);
+        const decorations = uiStore(session).get(cardDecorationsSlice);
+        const { nodes, edges } = findItemsInArea(canvas.getState(), decorations, area);
         session.select([...keptNodes, ...nodes], [...keptEdges, ...withMergedEdges(session, [...edges])]);
       };
     },

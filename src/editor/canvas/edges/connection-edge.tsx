@@ -73,6 +73,8 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
   return {
     hasMetrics,
     isReadOnly: state.saveState.state === "read-only",
+    // Among several selected items, a handle would take the drag that's meant to move them all.
+    isSoleSelection: state.selectedEdges.has(id) && state.selectedNodes.size + state.selectedEdges.size === 1,
     sourceName: nameOf(design, source),
     targetName: nameOf(design, target),
     targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
@@ -172,7 +174,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
         ) : (
           <path className={styles["hit"]} d={path} />
         )}
-        {hasHandles ? <EdgeHandles record={record} route={route} selected={selected} /> : null}
+        {hasHandles ? <EdgeHandles record={record} route={route} selected={facts.isSoleSelection} /> : null}
         {step === "" ? null : (
           <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected}>
             {hasHandles && <EdgeHandles record={record} route={route} selected={false} />}
