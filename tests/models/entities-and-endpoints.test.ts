@@ -112,7 +112,7 @@ describe("the clipboard", () => {
     const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(links, prefix, reserved);
     for (const copied of [
       paste(links, copy("api", "db")),
-      run(links, duplicateItems, { ids: ["api", "db"], newId, offset }),
+      run(links, duplicateItems, { ids: ["api", "db"], newId, offset, kinds }),
     ]) {
       expect(copied.entities).toEqual(
         new Map(links.entities).set("link", { ...link, store: "db", otherStores: ["db-2"] }),

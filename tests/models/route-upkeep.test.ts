@@ -73,7 +73,12 @@ test("copies make the calls of their originals", () => {
   const pasted = run(food, pasteFragment, { fragment, newId: idsFor(food), offset, kinds });
   expect(pasted.journeys.get("order")).toBe(food.journeys.get("order"));
   expect(targets(pasted, "order-service-2", "order-2")).toEqual(targets(food)?.map((target) => `${target}-2`));
-  const duplicated = run(food, duplicateItems, { ids: ["order-service", "orders"], newId: idsFor(food), offset });
+  const duplicated = run(food, duplicateItems, {
+    ids: ["order-service", "orders"],
+    newId: idsFor(food),
+    offset,
+    kinds,
+  });
   expect(targets(duplicated, "order-service-2")).toEqual(["orders-2", "orders-2"]);
 });
 

@@ -49,7 +49,7 @@ describe("annotation pinned to a component", () => {
 
   test("is duplicated with the component, and is unpinned if moved into a group", () => {
     const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(annotated, prefix, reserved);
-    const copied = unwrap(duplicateItems(annotated, { ids: ["db"], newId, offset: { x: 9, y: 9 } }));
+    const copied = unwrap(duplicateItems(annotated, { ids: ["db"], newId, offset: { x: 9, y: 9 }, kinds }));
     expect(copied.annotations.get("n1-2")).toMatchObject({ pinnedTo: "db-2", position: { x: 0, y: 89 } });
     const moved = unwrap(setParent(annotated, { ids: ["n1"], parent: "zone", kinds }));
     expect(moved.annotations.get("n1")).toMatchObject({ parent: "zone" });

@@ -103,6 +103,7 @@ const commandRunners: Readonly<Record<string, CommandRunner>> = {
       ids: [firstId, secondId],
       newId: (prefix, reserved) => nextId(current, prefix, reserved),
       offset: { x: 8, y: 8 },
+      kinds,
     }),
   paste: (current, firstId, secondId) =>
     pasteFragment(current, {

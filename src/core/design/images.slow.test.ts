@@ -165,7 +165,7 @@ describe("image commands", () => {
     expect(twice.images).toBe(withImages.images);
     expect(twice.annotations.get("again")?.image).toBe("img1");
     const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(twice, prefix, reserved);
-    const copied = unwrap(duplicateItems(twice, { ids: ["again"], newId, offset: { x: 5, y: 5 } }));
+    const copied = unwrap(duplicateItems(twice, { ids: ["again"], newId, offset: { x: 5, y: 5 }, kinds: testKinds }));
     expect(copied.images).toBe(withImages.images);
     const one = unwrap(removeItems(copied, { ids: ["again", "again-2"] }));
     expect(one.images).toBe(withImages.images);

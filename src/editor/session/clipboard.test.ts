@@ -3,6 +3,7 @@ import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { withPlacements } from "#src/core/design/placements.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
@@ -33,7 +34,9 @@ describe("pasting", () => {
   });
 
   it("pastes into the group at the target without changing the position", () => {
-    const { session, state } = openSession(shop);
+    const positions = new Map([["zone", { x: 400, y: 300 }]]);
+    const sizes = new Map([["zone", { width: 800, height: 400 }]]);
+    const { session, state } = openSession(withPlacements(shop, { positions, sizes }));
     session.select(["client"], []);
     const center = { x: 700, y: 500 };
     session.paste(session.copySelection() ?? "", { center, container: "zone" });

@@ -99,7 +99,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     fragment: Fragment,
     target: InsertionPoint | undefined,
     shift: Position,
-    command = pasteFragment,
+    command = pasteInPlace,
   ): boolean {
     const before = current().diagram;
     const { placed, middle } = positionFragment(fragment, kinds);
@@ -211,8 +211,8 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const fragment = copyFragment(diagram, ids);
       const label = `Duplicate ${describeItems(diagram, [...selectedNodes])}`;
       if (move === undefined) {
-        if (runOrNotify(label, duplicateItems, { ids, newId, offset: copyOffset(fragment, pasteOffset) }))
-          selectNew(diagram);
+        const offset = copyOffset(fragment, pasteOffset);
+        if (runOrNotify(label, duplicateItems, { ids, newId, offset, kinds })) selectNew(diagram);
         return;
       }
       const { middle } = positionFragment(fragment, kinds);
@@ -230,12 +230,17 @@ function outermostNewIds(before: Design, after: Design, ownerOf: typeof anchorId
   return idsOf(items.filter((item) => isNew(item.id) && !isNew(ownerOf(item))));
 }
 
-/** Pastes dragged copies and assigns them to groups by the same rules as moved items. */
-const duplicateFragment: typeof pasteFragment = (design, args) => {
+/** Pastes copies, and puts each in the container that it lands on. */
+const pasteInPlace: typeof pasteFragment = (design, args) => {
   const pasted = pasteFragment(design, args);
   if (!pasted.ok) return pasted;
   const ids = outermostNewIds(design, pasted.value, anchorIdOf);
-  return updateContainment(numberDuplicateNames(design, pasted.value), { ids, kinds: args.kinds });
+  return updateContainment(pasted.value, { ids, areCopies: true, kinds: args.kinds });
+};
+
+const duplicateFragment: typeof pasteFragment = (design, args) => {
+  const pasted = pasteInPlace(design, args);
+  return pasted.ok ? succeed(numberDuplicateNames(design, pasted.value)) : pasted;
 };
 
 /** Returns true if the design has no items, requirements, prices, or description. */

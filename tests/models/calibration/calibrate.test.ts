@@ -172,7 +172,12 @@ test("measurements and labels survive a share link, a collaborator's change, und
   const change = diffDesigns(before, design);
   expect(v.parse(changeSchema, change)).toEqual(change);
   expect(applyChange(design, invertChange(change))).toEqual(before);
-  const copied = duplicateItems(design, { ids: ["api"], newId: () => "copy", offset: { x: 0, y: 100 } });
+  const copied = duplicateItems(design, {
+    ids: ["api"],
+    newId: () => "copy",
+    offset: { x: 0, y: 100 },
+    kinds: kindDirectory,
+  });
   expect(copied.ok && copied.value.nodes.get("copy")).toMatchObject({ measurements, calibrated: fitted });
 });
 

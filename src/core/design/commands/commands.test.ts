@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Command, Design } from "../document.ts";
+import { translate, zeroPoint } from "../geometry/box.ts";
 import { nextId } from "../ids.ts";
 import { absolutePosition } from "../queries.ts";
 import { addAnnotation, updateAnnotation } from "./annotation-commands.ts";
@@ -169,6 +170,7 @@ describe("ordering, duplication, and records", () => {
       ids: ["client", "api", "zone"],
       newId,
       offset: { x: 20, y: 20 },
+      kinds,
     });
     expect([...copied.nodes.keys()].slice(6)).toEqual(["client-2", "api-2", "cache-2", "db-2", "zone-2"]);
     expect([...copied.edges.values()].slice(3).map(({ source, target }) => `${source} ${target}`)).toEqual([
@@ -177,7 +179,9 @@ describe("ordering, duplication, and records", () => {
       "api-2 db-2",
     ]);
     expect(copied.nodes.get("cache-2")).toMatchObject({ parent: "zone-2", position: { x: 200, y: 0 } });
-    expect(copied.nodes.get("zone-2")).toMatchObject({ parent: "region", position: { x: 420, y: 20 } });
+    expect(copied.nodes.get("zone-2")?.parent).toBe("region");
+    const original = absolutePosition(shop, "zone") ?? zeroPoint;
+    expect(absolutePosition(copied, "zone-2")).toEqual(translate(original, { x: 20, y: 20 }));
     expect(copied.journeys).toBe(shop.journeys);
   });
 
@@ -188,13 +192,18 @@ describe("ordering, duplication, and records", () => {
     });
     const inZone = applyCommand(named, renameNode, { id: "db", name: "Orders" });
     const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(inZone, prefix, reserved);
-    const copied = applyCommand(inZone, duplicateItems, { ids: ["api", "zone"], newId, offset: { x: 20, y: 20 } });
+    const copied = applyCommand(inZone, duplicateItems, {
+      ids: ["api", "zone"],
+      newId,
+      offset: { x: 20, y: 20 },
+      kinds,
+    });
     expect(["api-2", "zone-2", "db-2"].map((id) => copied.nodes.get(id)?.name)).toEqual(["API 3", "A 2", "Orders"]);
   });
 
   test("duplicateItems throws if the ID generator returns an existing ID", () => {
     const offset = { x: 0, y: 0 };
-    expect(() => duplicateItems(shop, { ids: ["api"], newId: () => "api", offset })).toThrow("duplicate ID");
+    expect(() => duplicateItems(shop, { ids: ["api"], newId: () => "api", offset, kinds })).toThrow("duplicate ID");
   });
 
   test("a journey can have the same ID as a node, as in files", () => {

@@ -1,4 +1,4 @@
-import { nonEmpty } from "#src/core/util/collections.ts";
+import { idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import type { Annotation, Command, Design, DesignNode, JsonValue, Position } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
@@ -19,6 +19,7 @@ import {
   withPastedRates,
   withScenarios,
 } from "./paste-references.ts";
+import { growAncestors } from "./update-containment.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
 type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
@@ -155,9 +156,11 @@ interface DuplicateItemsArgs {
   readonly newId: IdGenerator;
   /** Distance from each original to its duplicate, in the same container. Nested items move with their parent. */
   readonly offset: Position;
+  readonly kinds: KindDirectory;
 }
 
-export const duplicateItems: Command<DuplicateItemsArgs> = (design, { ids, newId, offset }) => {
+/** Containers grow around the duplicates. */
+export const duplicateItems: Command<DuplicateItemsArgs> = (design, { ids, newId, offset, kinds }) => {
   const unknown = ids.find((id) => !isOnCanvas(design, id));
   if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
   const selected = expandSelection(design, ids);
@@ -169,5 +172,8 @@ export const duplicateItems: Command<DuplicateItemsArgs> = (design, { ids, newId
     ...recordsOwnedBy(design, selected),
   };
   const copied = insertCopies(design, source, newId, offset, undefined, errors);
-  return applyIfValid(errors, () => numberDuplicateNames(design, copied));
+  const nested = [...copied.nodes.values()].filter(
+    ({ id, parent = "" }) => !design.nodes.has(id) && design.nodes.has(parent),
+  );
+  return applyIfValid(errors, () => growAncestors(numberDuplicateNames(design, copied), idsOf(nested), kinds));
 };

@@ -167,7 +167,7 @@ describe("commands reject invalid input with a single error", () => {
     ],
     [
       "duplicating a missing item",
-      rejectionOf(shop, duplicateItems, { ids: ["x"], newId: () => "y", offset: { x: 0, y: 0 } }),
+      rejectionOf(shop, duplicateItems, { ids: ["x"], newId: () => "y", offset: { x: 0, y: 0 }, kinds }),
       "missing-reference $.nodes",
     ],
   ])("%s", (_label, actual, expected) => {

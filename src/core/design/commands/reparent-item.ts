@@ -1,6 +1,7 @@
 import { detachArrowEnds } from "../annotations.ts";
 import type { Annotation, Design, DesignNode, Position, Table } from "../document.ts";
-import { offsetBetween, zeroPoint } from "../geometry/box.ts";
+import { annotationSize } from "../geometry/annotation-text.ts";
+import { centerOf, containsPoint, offsetBetween, zeroPoint } from "../geometry/box.ts";
 import { containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
 import { absolutePosition, anchorChainOf, anchorIdOf, childrenOf } from "../queries.ts";
 import { mapRecords, without } from "./command-result.ts";
@@ -28,17 +29,28 @@ export function reparentItem<Item extends DesignNode | Annotation>(
 
 /**
  * Removes the other nodes and annotations, but no connections. Items in a removed container move to the nearest remaining
- * ancestor, and arrows detach.
+ * ancestor, and arrows detach. An unpinned note joins the nearest one that it's drawn in.
  */
 export function retainItems(design: Design, isRetained: (id: string) => boolean): Design {
+  const nextParentOf = (id: string): string | null =>
+    anchorChainOf(design, id).find((ancestor) => isRetained(ancestor) && !isPinnedOutside(design, id, ancestor)) ??
+    null;
   const retain = <Item extends DesignNode | Annotation>(table: Table<Item>): Table<Item> =>
     mapRecords(without(table, new Set([...table.keys()].filter((id) => !isRetained(id)))), (item, id) =>
-      isRetained(anchorIdOf(item) ?? id)
-        ? item
-        : reparentItem(design, item, anchorChainOf(design, id).find(isRetained) ?? null),
+      isRetained(anchorIdOf(item) ?? id) ? item : reparentItem(design, item, nextParentOf(id)),
     );
   const annotations = mapRecords(design.annotations, (item) => detachArrowEnds(design, item, isRetained));
   return { ...design, nodes: retain(design.nodes), annotations: retain(annotations) };
+}
+
+function isPinnedOutside(design: Design, id: string, container: string): boolean {
+  const note = design.annotations.get(id);
+  const size = design.nodes.get(container)?.size;
+  if (note?.pinnedTo === undefined || size === undefined) return false;
+  const position = absolutePosition(design, id);
+  const origin = absolutePosition(design, container);
+  if (position === null || origin === null) return false;
+  return !containsPoint({ ...origin, ...size }, centerOf({ ...position, ...annotationSize(note) }));
 }
 
 /** Returns a free position in a collapsed group. The group grows around it when it expands. */

@@ -19,6 +19,8 @@ interface UpdateContainmentArgs {
    * IDs of the nodes and annotations that were added, moved, or resized. Any pinned note in this list gets unpinned.
    */
   readonly ids: readonly string[];
+  /** True for copies. They land on other items, such as their originals, and must not take those in. */
+  readonly areCopies?: boolean;
   readonly kinds: KindDirectory;
 }
 
@@ -26,14 +28,13 @@ interface UpdateContainmentArgs {
  * Updates parents to match the geometry: an item belongs to the smallest container that contains its center. A moved or
  * resized container adopts the nodes it covers and releases the rest. A container grows if a child crosses its border.
  */
-export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids, kinds }) => {
+export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids, areCopies = false, kinds }) => {
   const boxes = itemBoxesOf(design, kinds.isContainer);
   const selected = ids.filter((id) => design.nodes.has(id));
   const selectedIds = new Set(selected);
   // Adding or resizing a container can change the parent of any other node, so check them all.
-  const selectedContainers = selected.filter((id) => kinds.isContainer(design.nodes.get(id)?.kind ?? ""));
-  const otherNodes =
-    selectedContainers.length === 0 ? [] : [...design.nodes.keys()].filter((id) => !selectedIds.has(id));
+  const canAdopt = !areCopies && selected.some((id) => kinds.isContainer(design.nodes.get(id)?.kind ?? ""));
+  const otherNodes = canAdopt ? [...design.nodes.keys()].filter((id) => !selectedIds.has(id)) : [];
   let next = design;
   const displaced = new Set<string>();
   for (const id of [...selected, ...otherNodes]) {

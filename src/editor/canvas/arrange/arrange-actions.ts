@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { type Alignment, alignItems, distributeItems } from "#src/core/design/commands/move-nodes.ts";
+import { type Alignment, alignItems, distributeItems } from "#src/core/design/commands/align-items.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/style-commands.ts";
 import type { Design } from "#src/core/design/document.ts";

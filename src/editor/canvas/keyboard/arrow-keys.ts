@@ -1,4 +1,5 @@
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { shiftItems } from "#src/core/design/commands/shift-items.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { gridStep } from "../alignment.ts";
@@ -68,5 +69,5 @@ function nudge({ session, canvas }: CanvasTools, direction: Direction, distance:
     );
   }
   const subject = ids.length === 1 ? nameOf(diagram, ids[0] ?? "") : `${ids.length} components`;
-  session.runOrNotify(`Move ${subject}`, moveNodes, { positions }, `nudge ${ids.join(" ")}`);
+  session.runOrNotify(`Move ${subject}`, shiftItems, { positions, kinds }, `nudge ${ids.join(" ")}`);
 }

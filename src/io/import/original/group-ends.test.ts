@@ -51,7 +51,9 @@ test("keeps the line if a view hides a member", () => {
 
 test("ends a duplicated line at the duplicated group", () => {
   const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(design, prefix, reserved);
-  const doubled = designOf(duplicateItems(design, { ids: ["users", "app-subnet"], newId, offset: { x: 0, y: 600 } }));
+  const doubled = designOf(
+    duplicateItems(design, { ids: ["users", "app-subnet"], newId, offset: { x: 0, y: 600 }, kinds: kindDirectory }),
+  );
   expect(linesOf(doubled)).toEqual(["users app-subnet", "users-2 app-subnet-2"]);
 });
 

@@ -4,7 +4,7 @@ import { indexById } from "#src/core/util/collections.ts";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Annotation, Design } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
-import { alignItems, distributeItems } from "./move-nodes.ts";
+import { alignItems, distributeItems } from "./align-items.ts";
 
 /** Creates a note for each span, and an arrow between the first two. */
 function notesAt(spans: readonly (readonly [x: number, width: number])[]): Design {
