@@ -20,6 +20,7 @@ export const essentialFiles = [
   "load-slider",
   "paths",
   "quick-add",
+  "random-gestures",
   "storage-failures",
   "text-editing",
   "top-risks",

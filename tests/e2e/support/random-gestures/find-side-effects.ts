@@ -1,0 +1,118 @@
+import type { Annotation, Design, DesignEdge, DesignNode, JsonValue } from "#src/core/design/document.ts";
+import { itemsInFrame } from "#src/core/design/frame-contents.ts";
+import { type Box, centerOf, containsBox, containsPoint, expandBox } from "#src/core/design/geometry/box.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { anchorChainOf, canvasItem, canvasItems } from "#src/core/design/queries.ts";
+import { excluding, sumBy } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { Intent } from "./gestures.ts";
+import type { Diagram } from "./stored-diagrams.ts";
+
+interface Allowed extends Pick<Intent, "effect"> {
+  /** The chosen items and their contents. */
+  readonly scope: ReadonlySet<string>;
+  /** False for another diagram of the model that the gesture edited. */
+  readonly isOpen: boolean;
+}
+
+/** Returns the chosen items with their contents: children, pinned notes, and what a moved frame surrounds. */
+export function withContents({ shown, boxes }: Diagram, { chosen, effect }: Intent): ReadonlySet<string> {
+  const framed = effect === "move" ? chosen.flatMap((id) => itemsInFrame(shown, boxes, id)) : [];
+  const roots = [...chosen, ...framed];
+  const inside = canvasItems(shown).filter(({ id }) => anchorChainOf(shown, id).some((each) => roots.includes(each)));
+  return new Set([...roots, ...inside.map(({ id }) => id)]);
+}
+
+/** Returns what the user set on an item, apart from where it is. */
+function statedFields(item: DesignNode | Annotation | DesignEdge) {
+  const { position, size, parent, pinnedTo, ends, guessed, settings, ...rest }: Record<string, unknown> = { ...item };
+  const fields = Object.entries(rest).filter(([key]) => !Object.hasOwn(guessed ?? {}, key));
+  return { ...Object.fromEntries(fields), settings: "type" in item ? {} : userSettings(item) };
+}
+
+const encloses = (outer: Box, inner: Box) => containsBox(expandBox(outer, 1), inner);
+const isSameBox = (first: Box, second: Box) => encloses(first, second) && encloses(second, first);
+
+/** Lists each way in which a gesture changed a diagram beyond what is allowed. */
+export function findSideEffects(before: Diagram, after: Diagram, allowed: Allowed): string[] {
+  const faults = [...findItemChanges(before, after, allowed), ...findConnectionChanges(before, after, allowed)];
+  const added = canvasItems(after.shown).filter(
+    ({ id }) => !canvasItem(before.shown, id) && !before.model.nodes.has(id),
+  );
+  if (allowed.effect !== "add") faults.push(...added.map(({ id }) => `${id} was added`));
+  for (const { id } of before.model.nodes.values())
+    if (after.model.nodes.has(id) && Math.abs(rateOf(before.model, id) - rateOf(after.model, id)) > 1e-6)
+      faults.push(`the rate of ${id} changed`);
+  return faults;
+}
+
+const rateOf = ({ journeys }: Design, id: string) =>
+  sumBy([...journeys.values()], ({ source, ratePerSecond = 0 }) => (source === id ? ratePerSecond : 0));
+
+function findItemChanges(before: Diagram, after: Diagram, { effect, scope, isOpen }: Allowed): string[] {
+  // A diagram that isn't open places the components that are new to a container, and makes space for them.
+  const isRegrouped = [...after.model.nodes.values()].some(
+    ({ id, parent }) => !before.model.nodes.has(id) || before.model.nodes.get(id)?.parent !== parent,
+  );
+  const canMakeSpace = !isOpen && (isRegrouped || before.hasUnplacedItems);
+  const isActive = (id = "") => scope.has(id) || (after.boxes.has(id) && !before.boxes.has(id));
+  const active = [...after.boxes.keys()].filter(isActive);
+  const growing = new Set(active.flatMap((id) => anchorChainOf(after.shown, id)));
+  return canvasItems(before.shown).flatMap((old) => {
+    const { id } = old;
+    const item = canvasItem(after.shown, id);
+    const canChange = scope.has(id) && old.locked !== true;
+    // A view of a container loses what leaves that container.
+    const hasLeftView = !isOpen && after.model.nodes.has(id);
+    if (item === undefined) return (canChange && effect === "delete") || hasLeftView ? [] : `${id} is gone`;
+    if (!sameJson(statedFields(old), statedFields(item))) return `${id} has other fields`;
+    const oldBox = before.boxes.get(id);
+    const box = after.boxes.get(id);
+    // An arrow follows the items that it's attached to.
+    if (scope.has(id) || "ends" in old || oldBox === undefined || box === undefined) return [];
+    const isInPlace = growing.has(id) ? encloses(box, oldBox) : isSameBox(box, oldBox);
+    if (!isInPlace && !canMakeSpace) return `${id} moved or was resized`;
+    // A container that the user moves over an item takes it in.
+    const isAdopted = effect === "move" && scope.has(item.parent ?? "");
+    return old.parent === item.parent || isAdopted ? [] : `${id} is in another container`;
+  });
+}
+
+function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope }: Allowed): string[] {
+  // A setting can refer to a cache, or list journeys, that the gesture added or deleted.
+  const idsIn = ({ model }: Diagram) => [...model.nodes.keys(), ...model.journeys.keys()];
+  const passing = new Set([...excluding(idsIn(before), idsIn(after)), ...excluding(idsIn(after), idsIn(before))]);
+  const lastingFields = (edge: DesignEdge): JsonValue =>
+    JSON.parse(
+      JSON.stringify(statedFields(edge), (key, value) => (passing.has(key) || passing.has(value) ? undefined : value)),
+    );
+  // An unconnected card that's dropped on a connection splits it.
+  const split = [...after.model.edges.values()].filter(
+    ({ id, target }) => effect === "move" && scope.has(target) && before.model.edges.get(id)?.target !== target,
+  );
+  const faults = [...before.model.edges.values()].flatMap((old) => {
+    const { id, source, target } = old;
+    const edge = after.model.edges.get(id);
+    const hasLostEnd = !after.model.nodes.has(source) || !after.model.nodes.has(target);
+    if (edge === undefined) return effect === "delete" && (scope.has(id) || hasLostEnd) ? [] : `${id} is gone`;
+    if ((effect === "rewire" && scope.has(id)) || split.includes(edge)) return [];
+    return sameJson(lastingFields(old), lastingFields(edge)) ? [] : `${id} has other fields`;
+  });
+  const addedCount = after.model.edges.size - before.model.edges.size;
+  return effect === "add" || addedCount <= split.length ? faults : [...faults, "a connection was added"];
+}
+
+/**
+ * Lists the items that are drawn outside their container. Deleting it would delete them too.
+ * @param tight containers that a resize may have left too small, so that they have only the centers of their items
+ */
+export function findStrays({ shown, boxes }: Diagram, tight: readonly string[] = []): string[] {
+  return canvasItems(shown).flatMap((item) => {
+    const box = boxes.get(item.id);
+    const outer = boxes.get(item.parent ?? "");
+    if (box === undefined || outer === undefined || "ends" in item) return [];
+    const canOverhang = "type" in item || tight.includes(item.parent ?? "");
+    const isInside = canOverhang ? containsPoint(expandBox(outer, 1), centerOf(box)) : encloses(outer, box);
+    return isInside ? [] : `${item.id} is outside ${item.parent}`;
+  });
+}
