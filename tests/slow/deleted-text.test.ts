@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
-import { saveProposal, updateProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import { acceptProposal, saveProposal, updateProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
@@ -157,6 +157,21 @@ const owners: Owner[] = [
   ),
 ];
 
+const date = "2027-01-04";
+
+/** Accepting deletes no text, but must not copy any that a later step deletes. */
+const acceptances: Owner[] = [
+  { path: "accept kept", remove: (design) => applyCommand(design, acceptProposal, { id: "kept", date }) },
+  {
+    path: "accept new",
+    remove(design) {
+      const added = applyCommand(design, saveProposal, { id: "new", name: "New", proposed: design });
+      return applyCommand(added, acceptProposal, { id: "new", date });
+    },
+  },
+];
+const steps = [...acceptances, ...owners];
+
 /** Saves and reopens the design, so that nothing can rely on having seen the edit. */
 function deleteAll(deleted: readonly Owner[]): Design {
   const design = deleted.reduce((current, { remove }) => remove(current), planted);
@@ -180,13 +195,13 @@ test("every text field of the schema has an owner to delete, and is sent until t
   expect(pathsIn(printOutgoingDesign(planted, currentWording(planted)))).toEqual(paths);
 });
 
-test("the design file has no word of any deleted owners, in any order", () => {
+test("the design file has no word of any deleted owners, in any order of deleting and accepting", () => {
   fc.assert(
-    fc.property(fc.shuffledSubarray(owners), (deleted) => {
+    fc.property(fc.shuffledSubarray(steps), (deleted) => {
       const design = deleteAll(deleted);
       expect(ownedBy(deleted, pathsIn(printOutgoingDesign(design, currentWording(design))))).toEqual([]);
     }),
-    { numRuns: bySize({ small: 20, full: 300 }) },
+    { examples: [[steps]], numRuns: bySize({ small: 30, full: 300 }) },
   );
 });
 
@@ -213,7 +228,7 @@ test("no decoded output has a word of a deleted owner, although the stored desig
     expect.arrayContaining(["nodes.3.name", "nodes.3.acceptedRisk", "journeys.1.name", "endpoints.0.path"]),
   );
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray(owners), async (deleted) => {
+    fc.asyncProperty(fc.shuffledSubarray(steps), async (deleted) => {
       const outputs = await decodeOutputs(deleteAll(deleted));
       const formatsWith = (path: string) =>
         [...outputs.keys()].filter((name) => pathsIn(outputs.get(name)).includes(path));
@@ -227,6 +242,6 @@ test("no decoded output has a word of a deleted owner, although the stored desig
       );
       expect(formatsWith("text.comment")).toEqual([".json", "link", "library"]);
     }),
-    { examples: [[owners]], numRuns: bySize({ small: 1, full: 10 }), endOnFailure: true },
+    { examples: [[owners], [steps]], numRuns: bySize({ small: 2, full: 10 }), endOnFailure: true },
   );
 });

@@ -176,7 +176,6 @@ test("accepting records the decision, and other proposals apply to the result", 
       status: "accepted",
       date: "2027-01-03",
       because: "Why p",
-      alternatives: [{ title: "Option q", text: "Why q" }],
     },
   ]);
   expect([...accepted.proposals.keys()]).toEqual(["q"]);

@@ -8,12 +8,13 @@ import {
   withField,
 } from "#src/core/design/commands/command-result.ts";
 import { addRecord, removeRecord, setRecord, updateRecord } from "#src/core/design/commands/edit-record.ts";
-import type { Command, Decision, Design, Problem } from "#src/core/design/document.ts";
+import type { Command, Design, Problem } from "#src/core/design/document.ts";
 import { quote } from "#src/core/design/file/validation-error.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { currentDesignName, type Proposal } from "#src/core/design/proposals/proposal.ts";
+import { createAcceptance } from "#src/core/design/proposals/acceptance.ts";
+import { currentDesignName, isSameProposalName, type Proposal } from "#src/core/design/proposals/proposal.ts";
 import { diffWording } from "#src/core/design/text/wording-patch.ts";
 import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -94,24 +95,14 @@ export const acceptProposal: Command<{ readonly id: string; readonly date: strin
   if (proposal === undefined) return rejectUnknownId("proposals", id);
   const { design } = applyProposal(stored, proposal);
   const proposals = new Map([...stored.proposals].filter(([other]) => other !== id));
-  const alternatives = [...proposals.values()].map(({ name, note }) => ({
-    title: name,
-    ...definedFields({ text: note }),
-  }));
-  const decision: Decision = {
-    id: nextId(design, "decision"),
-    title: proposal.name,
-    status: "accepted",
-    date,
-    ...definedFields({ because: proposal.note, alternatives: nonEmpty(alternatives) }),
-  };
+  const decision = createAcceptance(nextId(design, "decision"), proposal, date);
   return addRecord(removeUnusedImages(stored, { ...design, proposals }), "decisions", decision);
 };
 
 /** Finds a proposal by its name, ignoring case, or by its ID. */
 export function findProposal(stored: Design, nameOrId: string): Result<Proposal, Problem> {
   const all = [...stored.proposals.values()];
-  const found = all.find(({ name }) => isSameName(name, nameOrId)) ?? stored.proposals.get(nameOrId);
+  const found = all.find(({ name }) => isSameProposalName(name, nameOrId)) ?? stored.proposals.get(nameOrId);
   if (found !== undefined) return succeed(found);
   const names = all.map(({ name }) => quote(name)).join(", ");
   return fail({
@@ -134,13 +125,9 @@ export function newProposalName(stored: Design, wanted: string): string {
   return name;
 }
 
-function isSameName(first: string, second: string): boolean {
-  return first.trim().toLowerCase() === second.trim().toLowerCase();
-}
-
 function isNameTaken(stored: Design, ownId: string | null, name: string): boolean {
   const others = [...stored.proposals.values()].filter(({ id }) => id !== ownId);
-  return isSameName(name, currentDesignName) || others.some((other) => isSameName(other.name, name));
+  return isSameProposalName(name, currentDesignName) || others.some((other) => isSameProposalName(other.name, name));
 }
 
 function checkName(stored: Design, id: string, name: string): CommandResult | null {

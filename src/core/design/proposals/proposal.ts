@@ -36,3 +36,7 @@ export interface Proposal {
 }
 
 export const currentDesignName = "Current";
+
+export function isSameProposalName(first: string, second: string): boolean {
+  return first.trim().toLowerCase() === second.trim().toLowerCase();
+}
