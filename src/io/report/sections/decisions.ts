@@ -46,7 +46,8 @@ function decisionBlocks({
     ...(decision === "" ? text(strong(label)) : text(strong(`${label}:`), ` ${decision}`)),
     ...list([
       ...(because === undefined ? [] : [`Rationale: ${because}`]),
-      ...alternatives.map((other) => `Rejected alternative: ${other.title}. ${other.text ?? ""}`.trim()),
+      // An alternative can be a proposal that's still open, so it isn't called rejected.
+      ...alternatives.map((other) => `Alternative considered: ${other.title}. ${other.text ?? ""}`.trim()),
       ...(consequences === undefined ? [] : [`Consequences: ${consequences}`]),
     ]),
   ];

@@ -20,7 +20,7 @@ test("the full report shows the author's metadata in the matching sections", () 
   expect(first).toContain("In review · Aiko, Omar · 2026-12-22");
   expect(section("Context")).toMatch(/five markets.*Reviewers: Noa.*Goals\n\n- One checkout.*Non-goals\n\n- Returns/s);
   expect(section("Decisions")).toMatch(
-    /One database \(accepted, 2026-12-01\).*Rationale: .*Rejected alternative: Shards.*Consequences: /s,
+    /One database \(accepted, 2026-12-01\).*Rationale: .*Alternative considered: Shards.*Consequences: /s,
   );
   expect(section("Open questions")).toContain("- Who is on call?");
 });
