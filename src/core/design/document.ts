@@ -287,7 +287,7 @@ export interface Decision {
   readonly status?: string;
   readonly date?: string;
   readonly because?: string;
-  /** Options that were considered and rejected. */
+  /** The other options that were considered. For those that release 1.1 wrote, see `listCopiedProposals`. */
   readonly alternatives?: readonly { readonly title: string; readonly text?: string }[];
   readonly consequences?: string;
   /** The finding that this decision accepts. `text` gives the reason. */

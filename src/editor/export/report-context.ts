@@ -4,11 +4,12 @@ import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.t
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
+import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
-import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { includesProposalsSlice, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { scalingBlockerSlice, scalingPlanSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -45,10 +46,12 @@ export function sharedReportContext(session: Session, isFull: boolean): ReportCo
   const state = session.getState();
   const context = reportContextOf(state, isFull);
   if (context === null) return null;
+  const includesAll = uiStore(session).get(includesProposalsSlice);
   const stored = sharedDesign(session);
   const defaultPlan = needsScalingPlan(state, isFull) ? currentResult(state, scalingQuery) : undefined;
   return {
     ...context,
+    design: includesAll ? context.design : withoutCopiedProposals(context.design),
     stored,
     proposal: stored.proposals.get(state.proposalId ?? ""),
     scalingPlan: openScalingPlan(session) ?? defaultPlan,

@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -11,7 +12,8 @@ export const includesProposalsSlice = defineSlice(() => true);
 function withSharedProposals(open: Pick<SessionState, "stored" | "proposalId">, includesAll: boolean): Design {
   const { stored, proposalId } = open;
   if (includesAll) return stored;
-  return { ...stored, proposals: new Map([...stored.proposals].filter(([id]) => id === proposalId)) };
+  const proposals = new Map([...stored.proposals].filter(([id]) => id === proposalId));
+  return withoutCopiedProposals({ ...stored, proposals });
 }
 
 /** Returns the design that a link, a file, or an export contains. */

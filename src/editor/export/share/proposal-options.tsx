@@ -1,5 +1,8 @@
 import type { ReactNode } from "react";
+import type { Design } from "#src/core/design/document.ts";
+import { listCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import { includesProposalsSlice, useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import type { ShareTabId } from "#src/editor/ui-store/pane-slices.ts";
@@ -18,21 +21,22 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
   const proposals = useSession(({ stored }) => stored.proposals);
   const openId = useSession(({ proposalId }) => proposalId);
   const includesAll = useUi(includesProposalsSlice);
-  const includedNames = Array.from(useSharedDesign().proposals.values(), ({ name }) => name);
-  if (proposals.size === 0) return null;
+  const hasCopies = useSession(({ stored }) => listCopiedProposals(stored).length > 0);
+  const shared = useSharedDesign();
+  if (proposals.size === 0 && !hasCopies) return null;
   const hasChoice = tabsWithChoice.includes(tab);
   if (!hasChoice && tab !== "tools") return <p>People who join can see every proposal.</p>;
-  const hasOthers = proposals.size > (openId === null ? 0 : 1);
-  const included =
-    includedNames.length === 0 ? "No proposals are included." : `Includes ${formatShortList(includedNames)}.`;
+  const hasOthers = hasCopies || proposals.size > (openId === null ? 0 : 1);
   return (
     <div className={styles["options"]}>
-      <SelectField
-        label="Show"
-        value={openId ?? ""}
-        options={optionsById(proposals.values(), ({ name }) => name, currentDesignName)}
-        onChange={(id) => session.openProposal(id || null)}
-      />
+      {proposals.size > 0 && (
+        <SelectField
+          label="Show"
+          value={openId ?? ""}
+          options={optionsById(proposals.values(), ({ name }) => name, currentDesignName)}
+          onChange={(id) => session.openProposal(id || null)}
+        />
+      )}
       {hasChoice && hasOthers && (
         <SwitchField
           label={openId === null ? "Include proposals" : "Include other proposals"}
@@ -41,8 +45,18 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
         />
       )}
       <p className={styles["included"]} aria-live="polite">
-        {hasChoice ? included : "Other tools get only this design, without proposals."}
+        {hasChoice ? describeIncluded(shared) : "Other tools get only this design, without proposals."}
       </p>
     </div>
   );
+}
+
+function describeIncluded(shared: Design): string {
+  const names = Array.from(shared.proposals.values(), ({ name }) => name);
+  const copiedNames = listCopiedProposals(shared);
+  const sentences = [
+    names.length > 0 && `Includes ${formatShortList(names)}.`,
+    copiedNames.length > 0 && `Decisions include notes on ${formatShortList(copiedNames)}.`,
+  ];
+  return joinNonEmpty(sentences, " ") || "No proposals are included.";
 }

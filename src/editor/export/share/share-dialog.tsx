@@ -3,6 +3,7 @@ import { Tabs } from "radix-ui";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
@@ -45,7 +46,7 @@ function ToolsTab() {
   const open = useDesign();
   const [chosen, viewField] = useViewChoice(allViews);
   // Some formats embed the design, where no other tool would show its proposals.
-  const design = useMemo(() => withoutProposals(open), [open]);
+  const design = useMemo(() => withoutCopiedProposals(withoutProposals(open)), [open]);
   const diagrams = useMemo(() => chosen.map(({ shown }) => diagramOf(design, shown?.view)), [design, chosen]);
   const report = useReport();
   const omitsAutoSizes = useIsRedacted();

@@ -1,0 +1,124 @@
+// @vitest-environment dom
+import { act, screen } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { withLayout } from "#src/analysis/appearance/with-layout.ts";
+import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import type { Decision, Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { listCopiedProposals, withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { readFromSvg } from "#src/io/embedded-design.ts";
+import { buildReport } from "#src/io/report/build-report.ts";
+import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { applyCommand } from "#tests/support/design/apply-command.ts";
+import { renderEditor } from "#tests/support/dom/render-editor.tsx";
+import { click } from "#tests/support/dom/user.ts";
+import { markdownOf } from "#tests/support/io/report.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { sharedReportContext, waitForState } from "../report-context.ts";
+import { FileTab } from "./file-tab.tsx";
+import { ProposalOptions } from "./proposal-options.tsx";
+import { ShareDialog } from "./share-dialog.tsx";
+
+const text = `users 500/s -> api -> postgres
+proposal "Plain" { api -> redis }
+proposal "Replace the billing vendor" {
+  note "Confidential until March."
+  api -> new billing service
+}`;
+const secret = /billing vendor|Confidential/;
+const accepted = applyCommand(withLayout(sketchFrom(text)), acceptProposal, { id: "plain", date: "2027-01-04" });
+
+/** As release 1.1 stored it. */
+const copying: Decision = {
+  id: "decision",
+  title: "Plain",
+  status: "accepted",
+  date: "2027-01-04",
+  alternatives: [{ title: "Replace the billing vendor", text: "Confidential until March." }],
+};
+const written: Decision = { ...copying, id: "one-db", title: "One database", alternatives: [{ title: "Use shards" }] };
+const older: Design = { ...accepted, decisions: indexById([copying, written]) };
+const olderWithoutProposals = applyCommand(older, removeProposal, { id: "replace-the-billing-vendor" });
+
+const previewText = (): string => screen.getByRole<HTMLTextAreaElement>("textbox", { name: "Export preview" }).value;
+
+async function openFileTab(design: Design): Promise<Session> {
+  const children = (
+    <>
+      <ProposalOptions tab="file" />
+      <FileTab />
+    </>
+  );
+  const { session } = await renderEditor(design, { children });
+  await act(() => waitForState(session, ({ report }) => report !== null));
+  return session;
+}
+
+function reportBlocks(session: Session, isFull: boolean) {
+  return buildReport(sharedReportContext(session, isFull) ?? expect.unreachable(), { isFull }).blocks;
+}
+
+function embeddedInReport(session: Session): string {
+  const diagram = reportBlocks(session, false).find((block) => block.type === "pictures")?.items[0];
+  return readFromSvg(diagram?.svg ?? "") ?? expect.unreachable();
+}
+
+test.each([
+  ["after accepting another", accepted],
+  ["that release 1.1 copied", older],
+  ["that release 1.1 copied, and that was deleted", olderWithoutProposals],
+])("a proposal %s leaves only with Include proposals", async (_, design) => {
+  const session = await openFileTab(design);
+  await screen.findByText(/Replace the billing vendor\.$/, { selector: "p" });
+  await expect.poll(previewText).toMatch(/Confidential/);
+  expect(markdownOf(reportBlocks(session, true))).toMatch(secret);
+  expect(embeddedInReport(session)).toMatch(secret);
+  for (const isFull of [false, true]) expect(markdownOf(reportBlocks(session, isFull))).not.toMatch(/Rejected alt/);
+
+  await click("switch", "Include proposals");
+  await screen.findByText("No proposals are included.");
+  await expect.poll(previewText).toContain("Plain");
+  expect(previewText()).not.toMatch(secret);
+  const linked = valueOrNull(unpackDesign(packDesign(sharedDesign(session)), kindDirectory));
+  expect(printDesignFile(linked ?? expect.unreachable())).not.toMatch(secret);
+  for (const isFull of [false, true]) expect(JSON.stringify(reportBlocks(session, isFull))).not.toMatch(secret);
+  expect(embeddedInReport(session)).not.toMatch(secret);
+  expect(printDesignFile(session.getStored())).toMatch(secret);
+});
+
+test("an alternative that the author wrote is shared without the proposals", async () => {
+  const session = await openFileTab(older);
+  await click("switch", "Include proposals");
+  await expect.poll(previewText).toContain("Use shards");
+  expect(markdownOf(reportBlocks(session, false))).toContain("Alternative considered: Use shards.");
+});
+
+test.each(["draw.io", "Excalidraw"])("an export to %s has no copied proposal", async (tool) => {
+  await renderEditor(older, { children: <ShareDialog initialTab="tools" extraTabs={[]} /> });
+  await click("radio", tool);
+  await expect.poll(previewText).toContain("Use shards");
+  expect(previewText()).not.toMatch(secret);
+});
+
+test.each([
+  [{ id: "decision-12" }, true],
+  [{ id: "decision-2.g3" }, true],
+  [{ status: "superseded", text: "Added later" }, true],
+  [{ id: "decision-1" }, false],
+  [{ id: "decision-002" }, false],
+  [{ date: "March" }, false],
+])("a decision with %j has copies: %s", (fields, hasCopies) => {
+  const design = { ...accepted, decisions: indexById([{ ...copying, ...fields }]) };
+  expect(listCopiedProposals(design).length > 0).toBe(hasCopies);
+});
+
+test("copies are also removed from a proposal that adds the decision", () => {
+  const proposal = { id: "p", name: "P", change: { decisions: { records: [{ id: copying.id, after: copying }] } } };
+  const design: Design = { ...accepted, decisions: new Map(), proposals: indexById([proposal]) };
+  expect(printDesignFile(withoutCopiedProposals(design))).not.toMatch(secret);
+});
