@@ -5,6 +5,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
 import { openEditableSession } from "#tests/support/editor/editable-session.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { printContent } from "./file-content.ts";
@@ -63,4 +64,15 @@ test("opens the current design and says so if the file no longer has the open pr
   const { proposalId, stored, notice } = session.getState();
   expect([proposalId, stored.proposals.size]).toEqual([null, 0]);
   expect(notice?.text).toBe('"Cache" is no longer in shop.txt. This is the current design.');
+});
+
+test("a proposal gets its drawing back after a switch to a branch without it", async () => {
+  const session = openProposal();
+  drawInProposal(session, "Cache");
+  const original = session.getStored();
+  const branch = await printContent(original, true);
+  await changeFile(session, (text) => text.replace(/proposal "Cache".*/s, "Orders -> Audit (service)"));
+  await changeFile(session, () => branch);
+  const { proposals, images } = session.getStored();
+  expect({ proposals, images }).toEqual({ proposals: original.proposals, images: original.images });
 });

@@ -5,6 +5,7 @@ import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
 import type { DesignImage } from "./image-header.ts";
 import { limits } from "./limits.ts";
+import type { Proposal } from "./proposals/proposal.ts";
 import { allAnnotations } from "./views/view.ts";
 
 function imageBytes({ data }: Pick<DesignImage, "data">): number {
@@ -65,11 +66,17 @@ export function mergeImages(
 
 /** Returns the IDs of the images that an icon or an annotation, in any diagram or proposal, shows. */
 export function usedImageIds(design: Design): readonly string[] {
-  const proposed = [...design.proposals.values()].flatMap(({ change: { nodes, annotations, views } }) => [
+  const current = [...design.nodes.values(), ...allAnnotations(design)].flatMap(({ image }) => image ?? []);
+  return [...current, ...[...design.proposals.values()].flatMap(proposedImageIds)];
+}
+
+/** Returns the IDs of the images that the records which a proposal adds or changes show. */
+export function proposedImageIds({ change: { nodes, annotations, views } }: Proposal): readonly string[] {
+  const records = [
     ...[...(nodes?.records ?? []), ...(annotations?.records ?? [])].flatMap(({ after }) => after ?? []),
     ...(views?.records ?? []).flatMap(({ after }) => after?.annotations ?? []),
-  ]);
-  return [...design.nodes.values(), ...allAnnotations(design), ...proposed].flatMap(({ image }) => image ?? []);
+  ];
+  return records.flatMap(({ image }) => image ?? []);
 }
 
 /** Removes the images whose last use an edit removed. */

@@ -18,7 +18,7 @@ import { createSaver } from "./autosaver.ts";
 import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
 import { createEditController } from "./edit-controller.ts";
-import { collectStepImages, parseEditingState, serializeEditingState } from "./editing-state.ts";
+import { collectEditingImages, parseEditingState, serializeEditingState } from "./editing-state.ts";
 import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
 import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
@@ -91,10 +91,10 @@ export function createSession(options: SessionOptions): Session {
           clock,
           current: () => ({ ...getState(), design: getState().stored }),
           extras() {
-            const steps = edits.steps();
             const { drafts } = getState();
-            const editing = serializeEditingState({ steps, drafts, removedItems: edits.storedRemovedItems() });
-            return editing === null ? {} : { editing, images: collectStepImages(steps) };
+            const state = { steps: edits.steps(), drafts, removedItems: edits.storedRemovedItems() };
+            const editing = serializeEditingState(state);
+            return editing === null ? {} : { editing, images: collectEditingImages(state) };
           },
           getFieldEdit() {
             const by = edits.steps().done.at(-1)?.mergeKey ?? null;

@@ -1,13 +1,18 @@
 import { expect, test } from "vitest";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { storeFit } from "#src/analysis/inference/owner-kinds.ts";
+import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { seededRandom } from "#src/core/util/random.ts";
+import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { testPng } from "#tests/support/design/sample-images.ts";
+import { drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
 import { openTextDocument } from "#tests/support/editor/text-document.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -105,6 +110,62 @@ test.each(cases)("removing lines of $id and restoring them later restores the de
     );
     if (id === knownMiss.id && seed === knownMiss.seed) expect(difference.edges?.records).toHaveLength(2);
     else expect(difference, `seed ${seed}`).toEqual({});
+    await document.close();
+  }
+});
+
+const proposalNames = ["ant", "bee", "cat", "dog"];
+
+test.each(cases)("proposals of $id that leave return whole, unless they were accepted", async ({ id, open }) => {
+  const design = decorate(withLayout(await open()));
+  for (const seed of range(bySize({ small: 2, full: 4 }))) {
+    const random = seededRandom(seed * 100 + id.length);
+    const document = openTextDocument(design, { isLiteral: seed % 2 === 0 });
+    const blockOf = (name: string): string =>
+      `proposal "${name}" {\n  note "Why ${name}"\n  + ${name} farm (service)\n}`;
+    const setBlocks = (names: readonly string[]): void => {
+      const { text } = showText(document.design());
+      const current = text.replace(/\n+proposal ".*/s, "");
+      document.setText([current, ...names.map(blockOf)].join("\n"));
+    };
+    setBlocks(proposalNames);
+    for (const [index, name] of proposalNames.entries())
+      drawInProposal(document.session(), name, testPng(`img-${name}`, 4 + index));
+    const original = document.design();
+    let pending = proposalNames;
+    let accepted = "";
+
+    const acceptStep = random.below(5);
+    for (const step of range(6)) {
+      const present = [...document.design().proposals.keys()];
+      const chosen = present[random.below(present.length || 1)];
+      if (chosen && !accepted && step >= acceptStep) {
+        expect(document.session().runOnStored("Accept", acceptProposal, { id: chosen, date: "2027-01-04" })).toBeNull();
+        accepted = chosen;
+        pending = pending.filter((name) => name !== chosen);
+      } else if (chosen && random.below(3) === 0) {
+        document.session().runOnStored("Delete proposal", removeProposal, { id: chosen });
+      } else {
+        setBlocks(pending.filter(() => random.below(2) === 0));
+      }
+      if (random.below(3) === 0) await document.reload();
+      const stored = document.design();
+      const absent = pending.filter((name) => !stored.proposals.has(name));
+      const exported = printOutgoingDesign(stored, currentWording(stored));
+      for (const name of absent) expect(exported).not.toMatch(new RegExp(`(Why|Sticky in) ${name}`));
+    }
+
+    setBlocks([]);
+    await document.reload();
+    setBlocks(pending);
+    const { proposals, images } = document.design();
+    expect([...proposals.values()], `seed ${seed}`).toEqual(pending.map((name) => original.proposals.get(name)));
+    expect(images).toEqual(original.images);
+    const { problems } = document.setText(
+      `${showText(document.design()).text}\nproposal "${accepted}" { + yak (service) }`,
+    );
+    expect(problems.filter(({ text }) => text.startsWith("Restored"))).toEqual([]);
+    expect(document.design().proposals.has(accepted)).toBe(true);
     await document.close();
   }
 });

@@ -19,7 +19,7 @@ import { editProposals } from "./proposals/edit-proposals.ts";
 import { currentDesignOf, showProposals, storedTextOf } from "./proposals/show-proposals.ts";
 import { splitText } from "./proposals/split-text.ts";
 import { hasOpenBrace, readText } from "./read-text.ts";
-import { onlyRemoved, restoreItems } from "./restore-items.ts";
+import { onlyRemoved, restoredNote, restoreItems } from "./restore-items.ts";
 import { restoreRenamed } from "./restore-renamed.ts";
 import { rewindSideEffects } from "./rewind-side-effects.ts";
 import { mergeViews, viewPatches } from "./sync-views.ts";
@@ -117,7 +117,7 @@ function withRestoredNote(view: TextView, returned: readonly ItemRef[]): TextVie
   const ids = new Set(idsOf(returned));
   const first = view.items.find(({ table, id }) => table === "nodes" && ids.has(id));
   if (first === undefined) return view;
-  const note = { at: first.at, text: "Restored with its earlier position and details.", isNote: true };
+  const note = { at: first.at, text: restoredNote, isNote: true };
   return { ...view, problems: [...view.problems, note] };
 }
 

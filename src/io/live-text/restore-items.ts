@@ -18,6 +18,8 @@ import {
 } from "#src/core/design/removed/removed-items.ts";
 import { excluding, findById, idsOf, indexById, lookUpAll } from "#src/core/util/collections.ts";
 
+export const restoredNote = "Restored with its earlier position and details.";
+
 /** Returns a design whose components, connections, journeys, and views are only the removed ones, latest first. */
 export function onlyRemoved(base: Design, removed: RemovedItems): Design {
   const full = withRemovedItems(base, removed);

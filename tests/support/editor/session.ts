@@ -1,5 +1,6 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import type {
@@ -39,6 +40,8 @@ class MemoryStorage {
   readonly notes: string[] = [];
   /** Editing state saved with the design. */
   editing: string | null = null;
+  /** The data of the images that `editing` refers to. */
+  editingImages: ImageDataByRef = new Map();
   /** The `replacesPreviousVersion` flag of each save. */
   readonly replacedVersions: boolean[] = [];
   listener: (designs: readonly []) => void = () => {};
@@ -93,6 +96,7 @@ class MemoryStorage {
       saveBeforeUnload: async (id, design, revision, extras) => {
         this.stored = { design, revision };
         this.editing = extras?.editing ?? null;
+        this.editingImages = extras?.images ?? new Map();
         return succeed(this.summary(id));
       },
       save: async (
@@ -109,6 +113,7 @@ class MemoryStorage {
         if (storedRevision !== expected) return fail({ code: "conflict", message: "stale", storedRevision });
         this.stored = { design, revision: expected + 1 };
         this.editing = extras?.editing ?? null;
+        this.editingImages = extras?.images ?? new Map();
         this.replacedVersions.push(extras?.replacesPreviousVersion === true);
         return succeed(this.summary(id));
       },

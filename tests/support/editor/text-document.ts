@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -28,11 +29,8 @@ export function openTextDocument(design: Design, { isLiteral = false } = {}) {
     rename: (name: string) => session.run("Rename", (current) => succeed({ ...current, name }), null),
     async reload() {
       await session.close();
-      ({ session, storage } = openSession(
-        readDesign(printDesignFile(session.getDesign())),
-        undefined,
-        storage.editing,
-      ));
+      const editing = storage.editing && resolveImageRefsInText(storage.editing, storage.editingImages);
+      ({ session, storage } = openSession(readDesign(printDesignFile(session.getStored())), undefined, editing));
     },
     close: () => session.close(),
   };

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { changeSchema } from "../change-schema.ts";
-import { nodeSchema } from "../design-schema.ts";
+import { imageSchema, nodeSchema, proposalSchema } from "../design-schema.ts";
 import { itemTables, type RemovedItems } from "./removed-items.ts";
 
 const itemRefSchema = v.object({
@@ -13,6 +13,7 @@ const removedItemsSchema = v.object({
   items: v.array(itemRefSchema),
   restoration: changeSchema,
   renamed: v.exactOptional(v.array(nodeSchema)),
+  proposals: v.exactOptional(v.array(v.object({ proposal: proposalSchema, images: v.array(imageSchema) }))),
 });
 
 /** Returns null if a stored value is missing or damaged. */

@@ -4,6 +4,7 @@ import { removeItems, withoutDependents } from "../commands/remove-items.ts";
 import type { Design, DesignNode, Table } from "../document.ts";
 import { mergeChangedFields } from "../merge-changed-fields.ts";
 import { forEachTable } from "../queries.ts";
+import type { RemovedProposal } from "./removed-proposals.ts";
 
 /** The records that a line of text can name. */
 export const itemTables = ["nodes", "edges", "journeys", "views"] as const;
@@ -28,6 +29,8 @@ export interface RemovedItems {
   readonly restoration: Change;
   /** Components as they were before a text edit renamed them, latest first. */
   readonly renamed?: readonly DesignNode[];
+  /** The latest removal comes first, and each has its own name. */
+  readonly proposals?: readonly RemovedProposal[];
 }
 
 export const noRemovedItems: RemovedItems = { items: [], restoration: {} };

@@ -1,3 +1,4 @@
+import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import { type Change, diffDesigns, type RecordChange } from "../change.ts";
 import { type Design, type DesignNode, type TableName, tableNames } from "../document.ts";
 import { nextId } from "../ids.ts";
@@ -11,6 +12,7 @@ import {
   withoutItems,
   withRemovedItems,
 } from "./removed-items.ts";
+import { keepFitting, trackRemovedProposals } from "./removed-proposals.ts";
 import { replaceIds } from "./replace-ids.ts";
 
 /** In UTF-16 code units of JSON. With the undo history, it must fit in a design's saved editing state. */
@@ -35,7 +37,18 @@ interface FullDesign {
 export function trackRemovedItems(removed: RemovedItems, edit: TrackedEdit): RemovedItems {
   const tracked = trackItems(removed, edit);
   const renamed = trackRenames(removed.renamed, edit.change);
-  return renamed === undefined || renamed === tracked.renamed ? tracked : { ...tracked, renamed };
+  const earlierProposals = removed.proposals ?? [];
+  const proposals = trackRemovedProposals(earlierProposals, edit.before, edit.change);
+  if (tracked === removed && renamed === removed.renamed && proposals === earlierProposals) return removed;
+  const { items, restoration } = tracked;
+  const fitting = proposals.length === 0 ? [] : keepFitting(proposals, spareLength(tracked));
+  if (items.length === 0 && renamed === undefined && fitting.length === 0) return noRemovedItems;
+  return { items, restoration, ...definedFields({ renamed, proposals: nonEmpty(fitting) }) };
+}
+
+/** Proposals get the part of the size limit that the other items leave. */
+function spareLength({ items, restoration }: RemovedItems): number {
+  return maxRemovedLength - JSON.stringify({ items, restoration, proposals: [] }).length;
 }
 
 function trackRenames(earlier: RemovedItems["renamed"], { text, nodes }: Change): RemovedItems["renamed"] {

@@ -9,16 +9,20 @@ import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import { applyEach, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import type { RemovedProposal } from "#src/core/design/removed/removed-proposals.ts";
+import { ascending, indexById } from "#src/core/util/collections.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import { formatTextError } from "../../text-syntax/plan-text.ts";
 import { type Applied, applyBlock, failAt, headerOf, type Outcome } from "../../text-syntax/proposals/apply-block.ts";
 import { exactKeyword } from "../../text-syntax/proposals/parse-block.ts";
+import { restoredNote } from "../restore-items.ts";
 import type { TextEdit, TextEditOptions } from "../text-view.ts";
 import { keepDrawing } from "./keep-drawing.ts";
+import { restoreProposal } from "./restore-proposal.ts";
 import { hasName, updatePiece } from "./show-proposals.ts";
 import { blockOf, joinText, joinView, type Piece, type SplitText, splitText, withRest } from "./split-text.ts";
 
-interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal"> {
+interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal" | "removed"> {
   readonly base: Design;
   /** The text of `base`, as the user saw it. */
   readonly shownText: string;
@@ -28,9 +32,15 @@ interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal"> {
 }
 
 /** Applies the blocks that the user added, changed, or deleted. An untouched block isn't read. */
-export function editProposals({ base, shownText, typed, current, isLiteral, isProposal }: BlockEdit): TextEdit {
+export function editProposals(edit: BlockEdit): TextEdit {
+  const { base, shownText, typed, current, isLiteral, isProposal, removed } = edit;
   const shown = splitText(shownText).pieces;
-  const earlier = pairWithShown(typed.pieces, shown);
+  const removedFor = (piece: Piece): RemovedProposal | undefined =>
+    removed?.proposals?.find(({ proposal }) => hasName(piece, proposal.name));
+  // A file can change all at once, so there a new name and nothing in common make another proposal.
+  const canRename = (old: Piece, piece: Piece): boolean =>
+    bodyOf(old) === bodyOf(piece) || (!removedFor(piece) && (!isLiteral || shareStatement(old, piece)));
+  const earlier = pairWithShown(typed.pieces, shown, canRename);
   const proposalOf = (piece: Piece | undefined): Proposal | undefined =>
     piece && [...base.proposals.values()].find(({ name }) => hasName(piece, name));
   const deleted = shown.filter((piece) => !earlier.includes(piece)).flatMap((piece) => proposalOf(piece) ?? []);
@@ -48,7 +58,9 @@ export function editProposals({ base, shownText, typed, current, isLiteral, isPr
       storedPieces.push(updated);
       return updated;
     }
-    const applied = isProposal ? refuseNested(piece) : applyPiece(design, piece, proposal, old);
+    const returning = proposal ? undefined : removedFor(piece);
+    const returned = returning && applyReturning(edit, design, piece, returning);
+    const applied = isProposal ? refuseNested(piece) : (returned ?? applyPiece(design, piece, proposal, old));
     if (applied.ok) {
       design = applied.value.design;
       storedPieces.push(piece);
@@ -66,17 +78,37 @@ export function editProposals({ base, shownText, typed, current, isLiteral, isPr
 }
 
 /** Returns the shown block that each typed block replaces. One with a new name replaces one whose name is gone. */
-function pairWithShown(typed: readonly Piece[], shown: readonly Piece[]): readonly (Piece | undefined)[] {
+function pairWithShown(
+  typed: readonly Piece[],
+  shown: readonly Piece[],
+  canRename: (old: Piece, piece: Piece) => boolean,
+): readonly (Piece | undefined)[] {
   const free = new Set(shown);
   const take = (matches: (piece: Piece) => boolean): Piece | undefined => {
     const found = [...free].find(matches);
     if (found) free.delete(found);
     return found;
   };
-  return typed
-    .map(({ source }) => take((piece) => piece.source === source))
-    .map((found, index) => found ?? take((piece) => hasName(piece, blockOf(typed[index]?.source ?? "").name)))
-    .map((found) => found ?? (typed.length === shown.length ? take(() => true) : undefined));
+  const sameSource = typed.map(({ source }) => take((old) => old.source === source));
+  const sameName = typed.map(
+    ({ source }, index) => sameSource[index] ?? take((old) => hasName(old, blockOf(source).name)),
+  );
+  if (typed.length !== shown.length) return sameName;
+  return typed.map((piece, index) => sameName[index] ?? take((old) => canRename(old, piece)));
+}
+
+function bodyOf({ source }: Piece): string {
+  const block = blockOf(source);
+  return block.source.slice(block.bodyStart);
+}
+
+function shareStatement(first: Piece, second: Piece): boolean {
+  const statementsOf = (piece: Piece): readonly string[] =>
+    bodyOf(piece)
+      .split(/[\n;{}]/)
+      .flatMap((statement) => statement.trim() || []);
+  const known = new Set(statementsOf(first));
+  return statementsOf(second).some((statement) => known.has(statement));
 }
 
 /** A block can be wrong after an item that it changes or names is added, renamed, or removed. */
@@ -97,14 +129,42 @@ function refuseNested({ source }: Piece): Outcome<never> {
   return failAt(headerOf(blockOf(source)), { code: "not-allowed", message, expected: "this block in Current" });
 }
 
+/** Applies a block that has a removed proposal's name. Returns null if that proposal can't be restored. */
+function applyReturning(
+  { base, typed }: BlockEdit,
+  stored: Design,
+  piece: Piece,
+  removed: RemovedProposal,
+): Outcome | null {
+  // A second block with the name is an error, which `applyPiece` reports.
+  if ([...stored.proposals.values()].some(({ name }) => hasName(piece, name))) return null;
+  const restored = restoreProposal(base, stored, removed);
+  if (restored === null) return null;
+  const { proposal } = restored;
+  const design = inTextOrder(restored.design, typed.pieces);
+  const updated = updatePiece(design, proposal, piece);
+  // Reading the block again would lose the changes that no text shows, such as a moved note of the current design.
+  const isUnchanged = updated.source === piece.source;
+  const applied = isUnchanged
+    ? succeed({ design, warnings: updated.problems ?? [] })
+    : applyPiece(design, piece, proposal, undefined);
+  if (!applied.ok) return applied;
+  const note = { at: headerOf(blockOf(piece.source)), text: restoredNote, isNote: true };
+  return succeed({ ...applied.value, warnings: [...applied.value.warnings, note] });
+}
+
+/** Puts the tab of a proposal that returns where its block is. */
+function inTextOrder(stored: Design, typed: readonly Piece[]): Design {
+  const indexOf = ({ name }: Proposal): number => typed.findIndex((piece) => hasName(piece, name));
+  return { ...stored, proposals: indexById([...stored.proposals.values()].sort(ascending(indexOf))) };
+}
+
 function applyPiece(stored: Design, piece: Piece, proposal: Proposal | undefined, old: Piece | undefined): Outcome {
   const block = blockOf(piece.source);
   const toOutcome = (saved: ReturnType<typeof saveProposal>, warnings: Applied["warnings"] = []): Outcome =>
     saved.ok ? succeed({ design: saved.value, warnings }) : failAt(headerOf(block), saved.problem);
   const { name } = block;
-  const oldBlock = old && blockOf(old.source);
-  const isRename =
-    oldBlock?.name !== name && oldBlock?.source.slice(oldBlock.bodyStart) === block.source.slice(block.bodyStart);
+  const isRename = old !== undefined && blockOf(old.source).name !== name && bodyOf(old) === bodyOf(piece);
   if (proposal && isRename) return toOutcome(renameProposal(stored, { id: proposal.id, name }));
   const current = withoutProposals(stored);
   const applied = applyBlock(current, block);
