@@ -4,7 +4,13 @@ import { kindDirectory as kinds } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
-import { acceptProposal, updateProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import {
+  acceptProposal,
+  removeProposal,
+  renameProposal,
+  setProposalNote,
+  updateProposal,
+} from "#src/analysis/proposals/proposal-commands.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { addRecord } from "#src/core/design/commands/edit-record.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
@@ -152,7 +158,7 @@ async function collaborateOn(design: Design) {
   for (const id of ["host", "guest"]) room.connect(id);
   await deliver();
   guest.openProposal("plan");
-  return { host, guest, deliver };
+  return { host, guest, room, deliver };
 }
 
 test.each(cases)("$id, seed $seed: two people edit a proposal, and one accepts it", async ({ open, seed }) => {
@@ -181,4 +187,39 @@ test.each(cases)("$id, seed $seed: two people edit a proposal, and one accepts i
   await deliver();
   expect(guest.getState()).toMatchObject({ proposalId: null, notice: { text: expect.stringContaining("accepted") } });
   expectSame(guest.getDesign(), outgoingDesign(host.getStored()));
+});
+
+const accept = (host: Session, id: string) => host.runOnStored("Accept", acceptProposal, { id, date: "2027-01-03" });
+
+test.each<[string, (host: Session) => unknown]>([
+  ["accepted", (host) => accept(host, "plan")],
+  ["deleted", (host) => host.runOnStored("Delete", removeProposal, { id: "plan" })],
+  [
+    "deleted",
+    (host) => {
+      // The decision then has the name of the deleted proposal.
+      host.runOnStored("Rename", renameProposal, { id: "plan", name: "Old" });
+      host.keepAsProposal("Plan", host.getDesign());
+      accept(host, host.getState().proposalId ?? "");
+      host.runOnStored("Delete", removeProposal, { id: "plan" });
+    },
+  ],
+  [
+    "accepted or deleted",
+    (host) => {
+      host.runOnStored("Rename", renameProposal, { id: "plan", name: "Final" });
+      accept(host, "plan");
+    },
+  ],
+])("a guest who edited a proposal offline learns that it was %s (case %#)", async (action, remove) => {
+  const { host, guest, room, deliver } = await collaborateOn(required(cases[0], "a case").open());
+  room.disconnect("guest");
+  guest.runOnStored("Edit note", setProposalNote, { id: "plan", note: "Offline edit" });
+  remove(host);
+  await deliver();
+  room.connect("guest");
+  await deliver();
+  await deliver();
+  expect(guest.getState().notice?.text).toBe(`Another user ${action} Plan, so your edits to it weren't applied.`);
+  expect(printDesignFile(host.getStored())).not.toContain("Offline edit");
 });

@@ -170,9 +170,10 @@ export function startHost(options: HostOptions): Host {
     // Ignore duplicate and out-of-order changes. The guest resends its pending changes in order when it reconnects.
     if (number !== from.settled + 1) return;
     const before = design();
+    const { removed } = session.getTextHistory("stored");
     const { design: next, says: rejectionMessage } =
       from.right === "draw"
-        ? mergeChange(change.text ? outbox.withSharedWording(before) : before, change, isUndo, kinds)
+        ? mergeChange(change.text ? outbox.withSharedWording(before) : before, change, isUndo, kinds, removed)
         : { design: before, says: "Your change was reverted because you don't have edit access." };
     const refusal = rejectionMessage === null ? null : { number, says: rejectionMessage };
     saveGuest({ ...from, settled: number, refusal: refusal ?? from.refusal });

@@ -7,9 +7,13 @@ import { checkTotalImageLimits } from "#src/core/design/images.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
+import { isAcceptanceOf } from "#src/core/design/proposals/acceptance.ts";
 import { type RecordMerger, recordMergerOf } from "#src/core/design/proposals/merge-proposal.ts";
+import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
+import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
@@ -30,8 +34,15 @@ interface Named {
 /**
  * Merges a change into a design. The host's result is authoritative, and a guest shows its own result until the host
  * responds. Undoing a change preserves later edits by other users.
+ * @param removed the host's removed items, which tell a deleted proposal from an accepted one
  */
-export function mergeChange(design: Design, change: Change, isUndo: boolean, kinds: KindDirectory): MergeResult {
+export function mergeChange(
+  design: Design,
+  change: Change,
+  isUndo: boolean,
+  kinds: KindDirectory,
+  removed: RemovedItems = noRemovedItems,
+): MergeResult {
   const conflicts = new Set<string>();
   const mergeable = isUndo ? withoutConflicts(design, change, conflicts) : mergeWording(design, change);
   const base = isUndo ? design : withUpdatedProposals(design, change);
@@ -44,11 +55,31 @@ export function mergeChange(design: Design, change: Change, isUndo: boolean, kin
       design: next,
       says: conflicts.size === 0 ? null : `Skipped items that another user has changed: ${formatNameList(conflicts)}.`,
     };
-  const deleted = changedRecordsOf(design, change).filter(
+  return { design: next, says: describeLostEdits(design, change, removed) };
+}
+
+/** Names the items that a change edits but the design no longer has, and says what happened to them. */
+function describeLostEdits(design: Design, change: Change, removed: RemovedItems): string | null {
+  const lost = changedRecordsOf(design, change).filter(
     ({ current, before, after }) => before && after && current === undefined,
   );
-  const names = new Set(deleted.map(({ id, after }) => after?.name ?? id));
-  return { design: next, says: names.size === 0 ? null : `Another user deleted ${formatNameList(names)}.` };
+  const byAction = groupBy(lost, ({ before }) => {
+    const proposal = change.proposals?.records.find((record) => record.before === before)?.before;
+    return proposal ? describeRemoval(design, proposal, removed) : "deleted";
+  });
+  const sentences = [...byAction].map(([action, records]) => {
+    const names = new Set(records.map(({ id, after }) => after?.name ?? id));
+    const pronoun = names.size === 1 ? "it" : "them";
+    return `Another user ${action} ${formatNameList(names)}, so your edits to ${pronoun} weren't applied.`;
+  });
+  return sentences.length === 0 ? null : sentences.join(" ");
+}
+
+/** A decision has only the name that the proposal was accepted under, which the sender might not know. */
+function describeRemoval({ decisions }: Design, edited: Proposal, removed: RemovedItems): string {
+  if (removed.proposals?.some(({ proposal }) => proposal.id === edited.id)) return "deleted";
+  const isAccepted = [...decisions.values()].some((decision) => isAcceptanceOf(decision, edited));
+  return isAccepted ? "accepted" : "accepted or deleted";
 }
 
 export const createSharedUndo = (kinds: KindDirectory): CollaborativeUndo => ({
