@@ -216,9 +216,10 @@ describe("invalid input exits with 2 and prints one line per error", () => {
 });
 
 test("simulate stops without a result on SIGINT", async () => {
-  const running = spawn(process.execPath, [cliPath, "simulate", "shop.plimsoll.json", "--seconds", "20000"], {
-    cwd: folder,
-  });
+  // Progress shows that the run has started, and only a terminal gets it.
+  const asTerminal = "--import=data:text/javascript,process.stdout.isTTY=process.stderr.isTTY=true";
+  const args = [asTerminal, cliPath, "simulate", "shop.plimsoll.json", "--seconds", "20000"];
+  const running = spawn(process.execPath, args, { cwd: folder });
   let stdout = "";
   running.stdout.on("data", (chunk) => (stdout += chunk));
   const [progress] = await once(running.stderr, "data");
