@@ -1,28 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { connectClient } from "#tests/support/mcp/connect-client.ts";
 import { loadDesignArgument } from "./load-design.ts";
-import { createServer } from "./server.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "plimsoll-edit-"));
-const client = new Client({ name: "test", version: "1" });
+const { client, folder } = await connectClient();
 const contentOf = (file: string): string => readFileSync(join(folder, file), "utf8");
-
-beforeAll(async () => {
-  const [serverTransport, clientTransport] = InMemoryTransport.createLinkedPair();
-  const renderers = { rasterize: async () => null, renderImage: vi.fn(), writePdf: vi.fn() };
-  const write = (path: string, content: string | Uint8Array) => writeFileSync(path, content);
-  await createServer({ folder, editorUrl: "http://localhost/", write, ...renderers }).connect(serverTransport);
-  await client.connect(clientTransport);
-});
-
-afterAll(async () => {
-  await client.close();
-  rmSync(folder, { recursive: true });
-});
 
 async function callTool(name: string, args: Record<string, unknown>): Promise<string> {
   const result = await client.callTool({ name, arguments: args });

@@ -11,13 +11,14 @@ const record = (properties: Readonly<Record<string, object>>, optional: Readonly
   properties: { ...properties, ...optional },
   required: Object.keys(properties),
 });
-const records = (properties: Readonly<Record<string, object>>) => ({ type: "array", items: record(properties) });
+const records = (...fields: Parameters<typeof record>) => ({ type: "array", items: record(...fields) });
 
 const componentId = field("string", "Component ID");
 const monthlyCost = nullableNumber("US dollars per month. Null if nothing has a price.");
 const passed = field("boolean", "True if the design was fully read, meets every SLO, and isn't overloaded or failing");
 const isPartial = field("boolean", "True if traffic misses much of the design");
 const fingerprint = field("string", 'Pass it in "replaces" to overwrite the file');
+const proposal = field("string", "ID of the proposal that the results describe");
 const journey = {
   id: field("string", "Journey ID"),
   offeredPerSecond: field("number", "Request rate"),
@@ -45,12 +46,14 @@ export const analysisOutputs = {
     "Highest request rate that the current counts serve within the latency SLOs, without saturation. Null if unlimited or failing",
   ),
   bottleneck: field(["string", "null"], "ID of the first component to saturate"),
-  proposals: records({
-    id: field("string", "ID of the proposal"),
-    name: field("string", 'Pass this in "proposal" to analyze it'),
-    note: field("string", "The author's reasons"),
-  }),
-  proposal: field("string", "ID of the proposal that the results describe"),
+  proposals: records(
+    {
+      id: field("string", "ID of the proposal"),
+      name: field("string", 'Pass this in "proposal" to analyze it'),
+    },
+    { note: field("string", "The author's reasons") },
+  ),
+  proposal,
   withScaling: field("object", "maxThroughputPerSecond and bottleneck if auto-sized counts follow the load"),
   monthlyCost,
   isCostLowerBound: field("boolean", "True if an item has no price or size"),
@@ -120,7 +123,10 @@ export const planOutputs = {
   passed: field("boolean", "True if the plan meets every SLO, the budget, and the headroom at the load"),
   load: field("number", "The planned multiple of the peak load"),
   monthlyCost,
-  changes: records({ node: componentId, from: field("number", "Instances now"), to: field("number", "Planned") }),
+  changes: records(
+    { node: componentId, from: field("number", "Instances now"), to: field("number", "Planned") },
+    { settings: field("object", "Values to set. Absent if auto-sizing makes the change.") },
+  ),
   unitChanges: records({
     node: componentId,
     title: field("string", "The change"),
@@ -157,6 +163,7 @@ export const exportOutputs = { fingerprint, out: file, backup, content: field("s
 
 export const comparisonOutputs = {
   fingerprint,
+  proposal,
   passed,
   isRegression: field("boolean", "True if the design, a journey, or an SLO passed before and fails after"),
   changes: records({ type: { type: "string", enum: ["new", "gone", "changed"] }, text: field("string", "The change") }),
@@ -166,7 +173,7 @@ export const comparisonOutputs = {
     after: field("string", "New value, with its unit"),
     verdict: { type: "string", enum: ["better", "worse", "same", "unknown"] },
   }),
-  warnings: strings("New components, assumptions, and unused connections"),
+  warnings: strings("New components, assumptions, unused connections, and changes that the metrics omit"),
 };
 
 export const editOutputs = { ...comparisonOutputs, isSaved: calibrationOutputs.isSaved, backup };
