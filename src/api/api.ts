@@ -31,7 +31,7 @@ import { printDesign } from "./print-design.ts";
 import { recordReadWarnings } from "./read-warnings.ts";
 import { planFormat, reportContextOf, whatIfHeader } from "./results.ts";
 import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
-import { selectProposal } from "./select-proposal.ts";
+import { originOf, selectProposal } from "./select-proposal.ts";
 import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
 import { solvedStateOf } from "./solved-state.ts";
@@ -58,8 +58,9 @@ export const readDesign: typeof Promised.readDesign = (content, { files: others 
   }));
   const opened = openFiles(files, toOpenOptions(options, { current: update && validateInput(update, {}) }));
   if (!opened.ok) throw new Refusal(opened.problem.problems);
-  const design: Promised.Design = JSON.parse(printDesign(opened.value.design));
-  recordReadWarnings(design, opened.value);
+  const selected = selectProposal(opened.value.design, options.proposal);
+  const design: Promised.Design = JSON.parse(printDesign(withStoredProducts(selected)));
+  recordReadWarnings(design, opened.value, originOf(selected).warnings);
   return design;
 };
 

@@ -4,10 +4,14 @@ import type { OpenedDesign } from "#src/io/files/opened-design.ts";
 const warningsByDesign = new WeakMap<object, readonly string[]>();
 
 /** Records what reading a design ignored, so that its analysis can report it. An import has its own summary. */
-export function recordReadWarnings(design: object, { notes, imported, design: { edges } }: OpenedDesign): void {
+export function recordReadWarnings(
+  design: object,
+  { notes, imported, design: { edges } }: OpenedDesign,
+  proposalWarnings: readonly string[] = [],
+): void {
   const warnings = notes.map(({ line, message }) => (line === undefined ? message : `Line ${line}: ${message}`));
   // Without connections, an import's warnings explain why the analysis is empty.
-  if (imported === undefined || edges.size === 0) warningsByDesign.set(design, warnings);
+  if (imported === undefined || edges.size === 0) warningsByDesign.set(design, [...proposalWarnings, ...warnings]);
 }
 
 /** Returns the warnings from reading a design, followed by those of its analysis. */

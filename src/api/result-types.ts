@@ -356,5 +356,7 @@ export interface Design {
   journeys?: { source: string; id?: string; ratePerSecond?: number; [key: string]: unknown }[];
   nodes?: { id: string; kind: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
   edges?: { source: string; target: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
+  /** To add or change one, use `edit`. */
+  proposals?: { id: string; name: string; note?: string; [key: string]: unknown }[];
   [key: string]: unknown;
 }

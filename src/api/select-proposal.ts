@@ -1,5 +1,5 @@
 import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
-import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { findProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { proposalTitle } from "#src/analysis/proposals/proposal-title.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -22,17 +22,42 @@ const origins = new WeakMap<Design, Origin>();
 
 /** Applies the `proposal` option of the CLI, the library, and the MCP server. Without it, returns `stored`. */
 export function selectProposal(stored: Design, nameOrId: unknown): Design {
-  if (nameOrId === undefined) return stored;
+  const proposal = findSelected(stored, nameOrId);
+  return proposal === undefined ? stored : openProposal(stored, proposal);
+}
+
+export function findSelected(stored: Design, nameOrId: unknown): Proposal | undefined {
+  if (nameOrId === undefined) return undefined;
   if (typeof nameOrId !== "string")
     throwInvalidValue("proposal", `is ${String(nameOrId)}`, "the name or ID of a proposal");
   const found = findProposal(stored, nameOrId);
   if (!found.ok) throw new DesignError([found.problem]);
-  const proposal = found.value;
+  return found.value;
+}
+
+function openProposal(stored: Design, proposal: Proposal): Design {
   const applied = applyProposal(stored, proposal);
   const design = withCurrentProducts({ ...applied.design, name: proposalTitle(stored, proposal) });
   const warnings = applied.skipped.map((sentence) => `Not applied from "${proposal.name}": ${sentence}`);
   origins.set(design, { stored, proposal, warnings });
   return design;
+}
+
+interface ComparedDesigns extends Pick<Origin, "warnings"> {
+  readonly before: Design;
+  readonly after: Design;
+}
+
+/** Returns the two sides of a comparison: the current design of `earlier`, and `later` or one of its proposals. */
+export function selectCompared(earlier: Design, later: Design, proposal: Proposal | undefined): ComparedDesigns {
+  if (proposal === undefined) return { before: earlier, after: later, warnings: [] };
+  const proposed = openProposal(later, proposal);
+  // A proposal's design has its own title and no proposals. Neither is a change.
+  return {
+    before: withoutProposals(earlier),
+    after: { ...proposed, name: later.name },
+    warnings: originOf(proposed).warnings,
+  };
 }
 
 /** Returns the stored design and the proposal behind a result of `selectProposal`. */

@@ -17,13 +17,13 @@ export type * from "./what-if-types.ts";
  * Reads a design file, a sketch, or an image with an embedded design, or imports another tool's file, such as a Compose
  * file, a diagram, or traces. Throws a `DesignError` if the content is invalid.
  */
-export declare function readDesign(content: string | Uint8Array, options?: ImportOptions): Design;
+export declare function readDesign(content: string | Uint8Array, options?: ImportOptions & ProposalOption): Design;
 /** Analyzes a design. Returns the same result as `analyze --json`. */
 export declare function analyze(design: Design, options?: AnalyzeOptions & ProposalOption): Analysis;
 /** Returns an edited copy. `notes` lists new components and assumptions. Throws if any of the edit doesn't apply. */
 export declare function edit(design: Design, options: EditOptions): { design: Design; notes: readonly string[] };
 /** Compares two designs, like the `compare` command. */
-export declare function compare(before: Design, after: Design, options?: Circumstances): Comparison;
+export declare function compare(before: Design, after: Design, options?: CompareOptions): Comparison;
 /** Simulates a design. Returns the same result as `simulate --json`. */
 export declare function simulate(design: Design, options?: SimulateOptions): Promise<Simulation>;
 /** Computes the impact of each outage, and answers a question. Returns the same result as `what-if --json`. */
@@ -90,7 +90,14 @@ export interface EditOptions extends AnalyzeOptions {
   readonly note?: string;
 }
 
+export interface CompareOptions extends Circumstances {
+  /** The name or ID of a proposal of `after`, to compare with the current design of `before`. */
+  readonly proposal?: string;
+}
+
 export interface Comparison {
+  /** The ID of the proposal that is the later design. Absent for the current design. */
+  readonly proposal?: string;
   /** The later design's verdict. */
   readonly passed: boolean;
   /** True if the design, a journey, or an SLO passed before and fails after. */

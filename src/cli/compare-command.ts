@@ -2,9 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { compareProposals } from "#src/analysis/advice/options/compare-proposals.ts";
 import { findIdledNodes } from "#src/analysis/comparison/comparison-headline.ts";
 import { maxComparedOptions, type OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
-import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { today } from "#src/api/options.ts";
 import { analysisOf } from "#src/api/results.ts";
+import { selectCompared } from "#src/api/select-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { idsOf } from "#src/core/util/collections.ts";
@@ -64,10 +64,9 @@ export function compareWithProposals(file: string, options: CompareOptions): Pro
     await writeDocument(options.out, buildProposalComparison(stored.name, comparisons, today()), options);
     if (!options.check && !options.strict) return exitCodes.done;
     const analyze = (design: Design) => ({ design, catalog, report: analysisOf(design) });
-    const before = analyze(withoutProposals(stored));
     const failures = proposals.map((proposal) => {
-      const after = analyze(applyProposal(stored, proposal).design);
-      const fails = failsCheck(before, after, `${file}: ${proposal.name}`, options);
+      const { before, after } = selectCompared(stored, stored, proposal);
+      const fails = failsCheck(analyze(before), analyze(after), `${file}: ${proposal.name}`, options);
       if (fails) printToStderr(`${file}: error: The proposal "${proposal.name}" fails the check.`);
       return fails;
     });

@@ -8,13 +8,13 @@ import { namedItems } from "#src/api/find-by-name.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { showText } from "#src/io/live-text/live-text.ts";
 import { writeDesignText } from "#src/io/live-text/proposals/write-proposals.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
-import { openForEditing } from "#src/io/text-syntax/proposals/apply-block.ts";
 import { findProposalBlocks } from "#src/io/text-syntax/proposals/find-blocks.ts";
 import { decodeLines, encodeLike } from "./encode-like.ts";
-import { checkFingerprint, findBackups, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
+import { checkFingerprint, pathWithin, readRegularFile, writeDesignFile } from "./file-access.ts";
 import { loadDesignArgument, withIds } from "./load-design.ts";
 import type { ToolArguments, ToolContext, ToolResponse } from "./tool.ts";
 
@@ -48,8 +48,7 @@ export async function editFile(args: ToolArguments, context: ToolContext): Promi
     ? { design: edited, content: printDesign(withStoredProducts(edited)) }
     : rewordFile(target.path, original, edited);
   const proposal = args.proposal ?? findProposalBlocks(args.text ?? "").at(-1)?.name;
-  const after = proposal === undefined ? design : withCurrentProducts(openForEditing(design, proposal).base);
-  const { markdown, ...comparison } = compareVersions(before, after, options);
+  const { markdown, ...comparison } = compareVersions(before, design, { ...options, ...definedFields({ proposal }) });
   const isSaved = !preview && String(content) !== (isJson ? printDesign(stored) : String(original));
   const { lines, ...saved } = isSaved
     ? writeDesignFile(target, content, fingerprint, context, checkFingerprint)
@@ -63,17 +62,4 @@ function rewordFile(path: string, original: Buffer, edited: Design): { design: D
   const { text } = showText({ ...edited, text: { lines: decodeLines(original).split("\n") } });
   const design = withCurrentProducts(unwrapOrThrow(openText(basename(path), text)));
   return { design, content: encodeLike(original, text) };
-}
-
-export function compareWithEarlier(design: Design, args: ToolArguments, { folder }: ToolContext): ToolResponse {
-  const { design: _design, with: _with, file, ...options } = args;
-  const before =
-    args.before ??
-    (file && findBackups(pathWithin(folder, "file", file), folder).latest) ??
-    throwInvalidValue("before", "is missing, and the design has no backup", "the path of the earlier design");
-  const isPath = typeof before === "string" && !/\n|[-~=]>|^\{/.test(before);
-  const earlier = loadDesignArgument({ ...options, [isPath ? "file" : "design"]: before }, folder, "before");
-  const { markdown, ...data } = compareVersions(withCurrentProducts(earlier.design), design, args);
-  const notes = [...(isPath ? [before] : []), ...earlier.messages].map((note) => `Before: ${note}`);
-  return { lines: [...notes, ...data.warnings, "", markdown], data };
 }

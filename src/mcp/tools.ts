@@ -4,7 +4,8 @@ import { originOf, selectProposal } from "#src/api/select-proposal.ts";
 import { simulateDesign } from "#src/api/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { calibrateWithResults } from "./calibrate-tool.ts";
-import { compareWithEarlier, describeDesign, editFile } from "./edit-tools.ts";
+import { compareWithEarlier } from "./compare-tool.ts";
+import { describeDesign, editFile } from "./edit-tools.ts";
 import { exportOrView } from "./export-tool.ts";
 import {
   formatAnalysisResponse,
@@ -130,7 +131,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     title: "Read a design",
     description:
       'Returns a design in text syntax, with its IDs. Omits defaults, guesses, and positions. For the whole file, call export_design with the format "json".',
-    argumentNames: designInputs,
+    argumentNames: [...designInputs, "proposal"],
     outputs: readOutputs,
     maxChars: maxResponseChars.complete,
     handler: createDesignHandler(describeDesign),
@@ -162,12 +163,12 @@ export const tools: Readonly<Record<string, Tool>> = {
   compare_designs: {
     title: "Compare two designs",
     description:
-      'Compares the components, metrics, SLOs, and risks of "file" or "design" with those of "before". With only "file", shows the effect of its last edit.',
-    argumentNames: [...designInputs, "before", "load"],
+      'Compares the components, metrics, SLOs, and risks of "file" or "design" with those of "before". With only "file", shows the effect of its last edit. With "proposal", compares that proposal with the current design, or with "before".',
+    argumentNames: [...designInputs, "before", "proposal", "load"],
     outputs: comparisonOutputs,
     requiredOutputs: ["isRegression", "changes", "metrics"],
     maxChars: maxResponseChars.detailed,
-    handler: createDesignHandler(compareWithEarlier),
+    handler: compareWithEarlier,
   },
   export_design: {
     title: "View or export a design",

@@ -191,6 +191,21 @@ describe("installed from a tarball", () => {
     expect(checked.stdout.trim()).toMatch(/^use\.ts\(3,\d+\).*'string' is not assignable to type 'number'\.$/);
   });
 
+  test("a strict TypeScript program lists and compares proposals", () => {
+    const program = [
+      'import { compare, edit, readDesign } from "plimsoll";',
+      'const design = readDesign("users 3k/s -> api x2 -> postgres");',
+      'const edited = edit(design, { text: "api x4", proposal: "More" }).design;',
+      "console.log(edited.proposals?.map(({ name }) => name));",
+      'console.log(compare(design, edited, { proposal: "More" }).markdown);',
+    ];
+    writeFileSync(join(folder, "proposal.mts"), program.join("\n"));
+    const flags = ["--strict", "--module", "nodenext"];
+    const compiled = run(process.execPath, [resolveBin("typescript", "tsc"), ...flags, "proposal.mts"]);
+    expect(compiled).toMatchObject({ status: 0, stdout: "" });
+    expect(run(process.execPath, ["proposal.mjs"]).stdout).toMatch(/'More'.*2 → 4 instances/s);
+  });
+
   test("the commands and code examples in the docs run", () => {
     writeFileSync(join(folder, "shop.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json").at(-1) ?? "");
     writeFileSync(join(folder, "before.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json")[0] ?? "");

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { analyze, draw, edit, plan, readDesign, report, whatIf } from "#src/api/api.ts";
+import { analyze, compare, draw, edit, plan, readDesign, report, simulate, whatIf } from "#src/api/api.ts";
 import type { Design } from "#src/api/types.ts";
 import { analyze as analyzeFile } from "#src/cli/analyze-command.ts";
 import { tools } from "#src/mcp/tools.ts";
@@ -28,6 +28,14 @@ describe("the proposal option", () => {
     expect(whatIf(design, option)).toEqual(whatIf(edited));
   });
 
+  test("reads a proposal as a design of its own, which simulates as the proposal does", async () => {
+    const proposed = readDesign(source, { proposal: "Add cache" });
+    expect(proposed.nodes?.map(({ kind }) => kind)).toContain("cache");
+    expect(proposed.proposals).toBeUndefined();
+    const { journeys } = await simulate(design, { proposal: "Add cache", seconds: 1 });
+    expect(journeys).toEqual((await simulate(proposed, { seconds: 1 })).journeys);
+  });
+
   test("is off by default, and the analysis then only lists the proposals", () => {
     const { proposals, ...results } = analyze(design);
     expect(proposals?.map(({ name }) => name)).toEqual(["Add cache", "Scale out"]);
@@ -48,6 +56,9 @@ describe("the proposal option", () => {
     expect(analyze(stale, { proposal: "Scale out" }).warnings[0]).toMatch(
       /^Not applied from "Scale out": .*no longer applies/,
     );
+    const [warning] = analyze(stale, { proposal: "Scale out" }).warnings;
+    expect(compare(stale, stale, { proposal: "Scale out" }).warnings).toContain(warning);
+    expect(analyze(readDesign(JSON.stringify(stale), { proposal: "Scale out" })).warnings).toContain(warning);
     expect(await markdownOf(stale)).toMatch(/### Scale out.*No longer applies/s);
   });
 
@@ -78,6 +89,30 @@ describe("the proposal option", () => {
     const response = await tools["analyze_design"]?.handler({ design: source, proposal: "Scale out" }, context);
     const { cost, proposal } = analyze(design, { proposal: "Scale out" });
     expect(response?.data).toMatchObject({ proposal, monthlyCost: cost.monthlyTotal });
+  });
+});
+
+describe("compare", () => {
+  const before = readDesign("users 3k/s -> api x2 -> postgres");
+  const after = edit(before, { text: "api x4", proposal: "More" }).design;
+
+  test("gives a proposal the results of the same edit made directly", () => {
+    const { markdown, ...direct } = compare(before, edit(before, { text: "api x4" }).design);
+    const title = " (proposal: More): change impact";
+    const expected = { ...direct, proposal: "more", markdown: markdown.replace(": change impact", title) };
+    expect(after.proposals?.map(({ name }) => name)).toEqual(["More"]);
+    expect(direct.metrics[0]).toMatchObject({ name: expect.stringContaining("Max throughput"), verdict: "better" });
+    expect(compare(before, after, { proposal: "More" })).toEqual(expected);
+    expect(compare(after, after, { proposal: "More" })).toEqual(expected);
+  });
+
+  test("warns if only a proposal changed, and it isn't selected", () => {
+    expect(compare(before, after).warnings).toEqual([expect.stringContaining('proposal "More"')]);
+    expect(compare(after, after).warnings).toEqual([]);
+  });
+
+  test("rejects a proposal that only the earlier design has", () => {
+    expect(() => compare(after, before, { proposal: "More" })).toThrow('no proposal named "More"');
   });
 });
 
