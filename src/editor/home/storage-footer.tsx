@@ -74,7 +74,7 @@ export function StorageFooter(props: StorageFooterProps) {
 function describeEvictionRisk({ evictionRisk }: BackupReminder): string {
   switch (evictionRisk) {
     case "unvisited":
-      return "The browser deletes them after seven days without a visit, unless you add Plimsoll to the Dock or Home Screen.";
+      return "The browser deletes them after seven days without a visit.";
     case "no-room":
       return "The browser might delete them if it runs low on storage.";
     case null:
