@@ -4,35 +4,36 @@ import type { Session } from "#src/editor/session/session.ts";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { type ShareTabId, selectedJourneySlice, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { copyDescription, copyForGitHub, copyPng, copySummary, copySvg, copyTables } from "./copy-exports.ts";
 import { describeExportError } from "./describe-export-error.ts";
-
-type Exporters = typeof import("./export-files.ts") &
-  typeof import("./export-report.ts") &
-  typeof import("./export-sequence.ts");
+import { type Exporters, loadExporters } from "./load-exporters.ts";
 
 /** Exports with the loaded modules, and returns a message for the user. */
 type Write = (exporters: Exporters) => string | Promise<string>;
 
 /** Returns the export, copy, and share actions. The exporters load on first use. */
 export function exportActions(session: Session): readonly Action[] {
-  async function run(write: Write): Promise<void> {
+  async function showOutcome(pending: Promise<string>): Promise<void> {
     try {
-      const exporters = {
-        ...(await import("./export-files.ts")),
-        ...(await import("./export-report.ts")),
-        ...(await import("./export-sequence.ts")),
-      };
-      const message = await write(exporters);
+      const message = await pending;
       if (message !== "") session.notify("info", message);
     } catch (error) {
       session.notify("problem", describeExportError(error));
     }
   }
 
+  const run = (write: Write): Promise<void> => showOutcome(loadExporters().then(write));
+
   const exportAction = (write: Write, action: Omit<Action, "group" | "run">): Action => ({
     ...action,
     group: "design",
     run: () => void run(write),
+  });
+
+  const copyAction = (copy: (session: Session) => Promise<string>, action: Omit<Action, "group" | "run">): Action => ({
+    ...action,
+    group: "design",
+    run: () => void showOutcome(copy(session)),
   });
 
   const shareAction = (tab: ShareTabId | "best", name: string, keywords: readonly string[]): Action => ({
@@ -96,13 +97,13 @@ export function exportActions(session: Session): readonly Action[] {
         return state.redaction === null ? null : requireAnalysis(state);
       },
     }),
-    exportAction((exporters) => exporters.copyDescription(session.getState()), {
+    copyAction(copyDescription, {
       id: "export-copy-words",
       name: "Copy description",
       keywords: ["export", "clipboard", "prompt"],
       disabledReason: requireAnalysis,
     }),
-    exportAction((exporters) => exporters.copyTables(), {
+    copyAction(copyTables, {
       id: "export-copy-tables",
       name: "Copy visible tables",
       keywords: ["export", "clipboard", "spreadsheet"],
@@ -158,26 +159,26 @@ export function exportActions(session: Session): readonly Action[] {
       keywords: ["export", "document"],
       disabledReason: requireAnalysis,
     }),
-    exportAction((exporters) => exporters.copySummary(session), {
+    copyAction(copySummary, {
       id: "export-copy-summary",
       name: "Copy summary as Markdown",
       keywords: ["export", "clipboard", "review", "mermaid", "verdict"],
       disabledReason: requireAnalysis,
     }),
-    exportAction((exporters) => exporters.copyForGitHub(session), {
+    copyAction(copyForGitHub, {
       id: "export-copy-github",
       name: "Copy for GitHub",
       keywords: ["export", "clipboard", "mermaid", "readme", "markdown", "gitlab"],
       disabledReason: requireContent,
     }),
-    exportAction((exporters) => exporters.copyPng(session), {
+    copyAction(copyPng, {
       id: "export-copy-png",
       name: "Copy as PNG",
       shortcuts: ["Shift+Alt+C"],
       keywords: ["export", "clipboard", "image"],
       disabledReason: requireContent,
     }),
-    exportAction((exporters) => exporters.copySvg(session), {
+    copyAction(copySvg, {
       id: "export-copy-svg",
       name: "Copy as SVG",
       keywords: ["export", "clipboard", "vector"],

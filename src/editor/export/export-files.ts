@@ -13,6 +13,7 @@ import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import type { ClipboardData } from "#src/editor/shared/write-clipboard.ts";
 import { type ImagePreferences, preferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
@@ -38,10 +39,15 @@ import { exportFileName, openSequence } from "./export-sequence.ts";
 import { printImages } from "./print-images.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, waitForAnswers } from "./report-context.ts";
-import { requireClipboard } from "./require-clipboard.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
+
+export interface ClipboardExport {
+  /** Null if there's nothing to copy. */
+  readonly data: ClipboardData | null;
+  readonly message: ExportMessage;
+}
 
 /** The content of one image. */
 export interface ImageSubject {
@@ -131,36 +137,43 @@ async function downloadImages(
   save(fileName(session.getDesign().name, "zip"), zipFiles(files), mediaTypes.zip);
 }
 
-/** Copies the verdict and one line per component, for chats and LLM prompts. */
-export async function copyDescription(state: SessionState): Promise<ExportMessage> {
+/** Returns the verdict and one line per component, for chats and LLM prompts. */
+export function prepareDescription(state: SessionState): ClipboardExport {
   const context = reportContextOf(state);
-  if (context === null) return "";
-  await requireClipboard().writeText(
-    [`${state.design.name}. ${verdictOf(context)}`, ...describeComponents(context)].join("\n"),
-  );
-  return "Copied a description. For text that reopens as a design, choose Share > Design file.";
+  if (context === null) return { data: null, message: "" };
+  const lines = [`${state.design.name}. ${verdictOf(context)}`, ...describeComponents(context)];
+  return {
+    data: { "text/plain": lines.join("\n") },
+    message: "Copied a description. For text that reopens as a design, choose Share > Design file.",
+  };
 }
 
-/** Copies the diagram as a fenced Mermaid block, which GitHub renders in READMEs, issues, and pull requests. */
-export async function copyForGitHub(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
+/** Returns the diagram as a fenced Mermaid block, which GitHub renders in READMEs, issues, and pull requests. */
+export function prepareMermaid(session: Session, sequence = openSequence(session)): ClipboardExport {
   const { design, diagram, report } = session.getState();
   const isSketch = !shouldShowMetrics(session.getState());
   const text =
     sequence === null ? writeMermaid(diagram, catalog, report, { isSketch }) : writeMermaidSequence(design, sequence);
-  if (text === null) return "This design is too large for Mermaid. Export an SVG instead.";
-  await requireClipboard().writeText(toFencedBlock(text));
-  return "Copied the diagram. Paste it into a README, an issue, or a pull request.";
+  if (text === null) return { data: null, message: "This design is too large for Mermaid. Export an SVG instead." };
+  return {
+    data: { "text/plain": toFencedBlock(text) },
+    message: "Copied the diagram. Paste it into a README, an issue, or a pull request.",
+  };
 }
 
-/** Copies the visible tables in their current sort order. */
-export async function copyTables(): Promise<ExportMessage> {
+/** Returns the visible tables in their current sort order. */
+export function prepareTables(): ClipboardExport {
   const tables = [...document.querySelectorAll("table")]
     .filter(({ offsetWidth }) => offsetWidth > 0)
     .map(({ rows }) => [...rows].map(({ cells }) => [...cells].map(cellText)));
-  if (tables.length === 0) return "No tables are visible. Open a page with a table in the analysis pane.";
+  if (tables.length === 0)
+    return { data: null, message: "No tables are visible. Open a page with a table in the analysis pane." };
   const text = tables.map((rows) => rows.map((cells) => cells.join("\t")).join("\n")).join("\n\n");
-  await copyTextAndHtml(text, writeFragment(tables.flatMap(([head = [], ...rows]) => table(head, rows))));
-  return tables.length === 1 ? "Copied the table." : `Copied ${tables.length} tables.`;
+  const html = writeFragment(tables.flatMap(([head = [], ...rows]) => table(head, rows)));
+  return {
+    data: { "text/plain": text, "text/html": html },
+    message: tables.length === 1 ? "Copied the table." : `Copied ${tables.length} tables.`,
+  };
 }
 
 /** Omits the text that a cell's buttons have for screen readers, such as ", explain utilization". */
@@ -171,30 +184,21 @@ function cellText(cell: HTMLElement): string {
   return escapeFormula(text.replace(/[\s"]+/g, " ").trim());
 }
 
-/** Takes promises, because some browsers allow clipboard writes only shortly after a click. */
-export function copyTextAndHtml(text: string | Promise<string>, html: string | Promise<string>): Promise<void> {
-  const formats = Object.entries({ "text/plain": text, "text/html": html });
-  return requireClipboard().write([
-    new ClipboardItem(
-      Object.fromEntries(
-        formats.map(([type, content]) => [type, Promise.resolve(content).then((value) => new Blob([value], { type }))]),
-      ),
-    ),
-  ]);
-}
-
-export async function copyPng(session: Session, subject = selectedSubject(session)): Promise<ExportMessage> {
-  const rendering = renderSession(session, subject).then((svg) => rasterize(svg, 2));
-  // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
-  await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
-  return `Copied the ${subject.selection ? "selection as an " : ""}image. ${describeDownscale(await rendering, 2)}`.trim();
+export async function preparePng(session: Session, subject = selectedSubject(session)): Promise<ClipboardExport> {
+  const image = await rasterize(await renderSession(session, subject), 2);
+  return {
+    data: { "image/png": image.png },
+    message: `Copied the ${subject.selection ? "selection as an " : ""}image. ${describeDownscale(image, 2)}`.trim(),
+  };
 }
 
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
-export async function copySvg(session: Session): Promise<ExportMessage> {
+export async function prepareSvg(session: Session): Promise<ClipboardExport> {
   const subject = selectedSubject(session);
-  await requireClipboard().writeText(await renderSession(session, subject));
-  return `Copied the ${subject.selection ? "selection" : "diagram"} as SVG.`;
+  return {
+    data: { "text/plain": await renderSession(session, subject) },
+    message: `Copied the ${subject.selection ? "selection" : "diagram"} as SVG.`,
+  };
 }
 
 /** Renders a sequence, or else a diagram with the whole design's metrics. The image embeds `state.stored`. */

@@ -16,7 +16,7 @@ import { buildProposalReport } from "#src/io/report/sections/proposals.ts";
 import { writeFragment, writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { compareForReport } from "./compare-for-report.ts";
-import { copyTextAndHtml, type ExportMessage } from "./export-files.ts";
+import type { ClipboardExport, ExportMessage } from "./export-files.ts";
 import {
   listPendingAnalyses,
   sharedReportContext,
@@ -49,19 +49,17 @@ async function downloadReport(
     : `The report omits results that are still being computed: ${joinWithAnd(pending)}. Export it again in a moment.`;
 }
 
-/** Copies page one of the report, with the diagram as a flowchart. */
-export async function copySummary(session: Session): Promise<ExportMessage> {
+/** Returns page one of the report, with the diagram as a flowchart. */
+export async function prepareSummary(session: Session): Promise<ClipboardExport> {
   const initial = sharedReportContext(session, false);
-  if (initial === null) return "";
+  if (initial === null) return { data: null, message: "" };
   startTopActions(session);
-  const summary = waitForState(session, ({ backing }) => backing.progress === null).then(() =>
-    buildSummary(sharedReportContext(session, false) ?? initial),
-  );
-  await copyTextAndHtml(
-    summary.then((document) => writeMarkdown(document)),
-    summary.then(({ blocks }) => writeFragment(blocks)),
-  );
-  return "Copied the summary as Markdown.";
+  await waitForState(session, ({ backing }) => backing.progress === null);
+  const summary = buildSummary(sharedReportContext(session, false) ?? initial);
+  return {
+    data: { "text/plain": writeMarkdown(summary), "text/html": writeFragment(summary.blocks) },
+    message: "Copied the summary as Markdown.",
+  };
 }
 
 /** Shows the report immediately with the available results, and prints it after the remaining analyses finish. */

@@ -13,8 +13,9 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
+import { copyForGitHub, copyPng } from "../copy-exports.ts";
 import { cropToSelection } from "../crop-to-selection.ts";
-import { copyForGitHub, copyPng, downloadPng, downloadSvg, type ImageSubject, printDiagram } from "../export-files.ts";
+import { downloadPng, downloadSvg, type ImageSubject, printDiagram } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";

@@ -1,9 +1,9 @@
 import { useState } from "react";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { requireClipboard } from "#src/editor/shared/write-clipboard.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { describeExportError } from "../describe-export-error.ts";
-import { requireClipboard } from "../require-clipboard.ts";
 import styles from "./share.module.css";
 
 /** Returns a status message. It appears next to the buttons because the dialog covers toasts. */

@@ -5,6 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
+import { writeClipboard } from "#src/editor/shared/write-clipboard.ts";
 import { useActions, useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -61,13 +62,18 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
       const { recording, analysis, failure, hidesRatings } = review.store.getState();
       if (analysis?.progress !== 1)
         throw new Error(failure ?? "The design is still being evaluated. Try again shortly");
-      const response = await review.engine.call("aiReview", { recording, analysis, hidesRatings });
-      if (!response.ok) throw new Error(`Couldn't create the text: ${response.problem}`);
+      const pendingText = review.engine.call("aiReview", { recording, analysis, hidesRatings }).then((response) => {
+        if (!response.ok) throw new Error(`Couldn't create the text: ${response.problem}`);
+        return response.value;
+      });
+      const pendingData = pendingText.then((text) => ({ "text/plain": text }));
       try {
-        await navigator.clipboard.writeText(response.value);
+        await writeClipboard(["text/plain"], pendingData);
         session.notify("info", "Copied without private notes. Paste it into any chat assistant.");
       } catch {
-        download(fileName(recording.question.title, "ai-review.md"), response.value, "text/markdown");
+        // If the text caused the failure, this throws its error.
+        const text = await pendingText;
+        download(fileName(recording.question.title, "ai-review.md"), text, "text/markdown");
         session.notify("info", "The browser blocked clipboard access, so the text was downloaded.");
       }
     }
