@@ -1,5 +1,11 @@
+import type { Locator } from "@playwright/test";
 import { componentNode, designName, openTemplate, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+
+/** Clicks where an element is drawn, as a user does, even if another element receives the click. */
+function clickOver(target: Locator, button: "left" | "middle" = "left"): Promise<void> {
+  return target.click({ force: true, button });
+}
 
 test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", async ({
   page,
@@ -8,7 +14,17 @@ test("the home page reopens the last design, shows its max throughput, and start
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
   await expect(card).toContainText(/Max throughput:? [\d,]+\sreq\/s/u, { timeout: 30_000 });
-  await card.getByRole("link").click();
+  await expect(card.getByRole("link")).toHaveCount(1);
+  const opening = page.context().waitForEvent("page");
+  await clickOver(card.getByText(/^Saved /), "middle");
+  const newTab = await opening;
+  await expect(newTab).toHaveURL(/#\/design\//);
+  await newTab.close();
+  await card.getByRole("button", { name: /^More actions/ }).click();
+  await page.getByRole("menuitem", { name: "Rename" }).click();
+  await expect(card.getByRole("textbox")).toBeFocused();
+  await clickOver(card.getByText(/^Saved /));
+  await clickOver(card.getByRole("heading", { name: "URL shortener" }));
   await expect(designName(page)).toHaveValue("URL shortener");
 
   await page.getByRole("button", { name: "All designs" }).click();
@@ -65,6 +81,11 @@ test("the home page opens templates from the command palette, sorts designs, and
   await expect(names).toHaveCount(1);
   await page.getByRole("link", { name: "Home" }).click();
   await page.getByRole("link", { name: "Practice" }).click();
+
+  const question = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: /^Options for/ }) });
+  await clickOver(question.first().locator("strong"));
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.goBack();
 
   await page.getByRole("tab", { name: "Five-minute practice" }).click();
   const start = (name: RegExp) => page.getByRole("region", { name: "Sharding" }).getByRole("button", { name }).click();
