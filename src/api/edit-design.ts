@@ -18,6 +18,7 @@ import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { keyBy, runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { cleanInput } from "#src/io/clean-input.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
 import { findLoneNames, planEdit } from "#src/io/plan-edit.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
@@ -33,7 +34,8 @@ import type { EditOptions } from "./types.ts";
 type Edited = Readonly<{ design: Design; notes: readonly string[] }>;
 
 /** Applies fixes, removals, and text, in that order, with the editor's commands. Throws if any of them fails. */
-export function editDesign(stored: Design, options: EditOptions): Edited {
+export function editDesign(stored: Design, given: EditOptions): Edited {
+  const options = typeof given.text === "string" ? { ...given, text: cleanInput(given.text) } : given;
   const { proposal, note } = options;
   if (note !== undefined && (typeof note !== "string" || proposal === undefined))
     throwInvalidValue("note", "isn't the text of a proposal's note", 'a string, together with "proposal"');

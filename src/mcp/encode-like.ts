@@ -1,3 +1,4 @@
+import { cleanInput } from "#src/io/clean-input.ts";
 import { decodeFileText } from "#src/io/decode-file-text.ts";
 
 const encoders: readonly ((text: string) => Buffer)[] = [
@@ -8,7 +9,7 @@ const encoders: readonly ((text: string) => Buffer)[] = [
 ];
 
 /** Returns a file's text with "\n" line endings. Throws if it isn't text. */
-export const decodeLines = (bytes: Buffer): string => decode(bytes).replace(/\r\n?/g, "\n");
+export const decodeLines = (bytes: Buffer): string => cleanInput(decode(bytes)).replace(/\r\n?/g, "\n");
 
 function decode(bytes: Buffer): string {
   const decoded = decodeFileText(bytes);

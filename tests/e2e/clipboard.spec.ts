@@ -74,4 +74,17 @@ test("pasted plain text becomes a text item or a note at the pointer", async ({ 
     await expect(page.getByRole("group", { name: "Text: web -> api -> pg" })).toBeVisible();
     await expect(componentNodes(page)).toHaveCount(0);
   });
+
+  await test.step("terminal colors don't become part of a name, on the canvas or in quick add", async () => {
+    const colored = "web -> \u001b[32mapi\u001b[0m\napi -> pg";
+    await page.keyboard.press("Escape");
+    await pasteText(page, colored);
+    await expect(componentNodes(page)).toHaveCount(3);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.evaluate((text) => navigator.clipboard.writeText(text), colored);
+    const quickAdd = page.getByRole("textbox", { name: "Quick add" });
+    await quickAdd.fill("users -> ");
+    await quickAdd.press("Control+v");
+    await expect(quickAdd).toHaveValue("users -> web -> api\napi -> pg");
+  });
 });

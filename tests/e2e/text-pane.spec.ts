@@ -137,6 +137,11 @@ test("the pane works by keyboard, and its keys don't reach the canvas", async ({
   await expect(cards(page)).toHaveCount(2);
   await press("Control+z");
   await expectText(page, shop);
+  await press("Control+a");
+  await paste(page, "\u001b[32mweb\u001b[0m -> api\u200b");
+  await expectText(page, "web -> api");
+  await press("Control+z");
+  await expectText(page, shop);
   await paste(page, "a -> b\n".repeat(60_000));
   await expect(page.getByText("Can't paste: The text is too long.").first()).toBeVisible();
   await paste(page, "services:\n  web:\n    image: nginx\n");

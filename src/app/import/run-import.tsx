@@ -186,12 +186,15 @@ function addImagesToCanvas(
 }
 
 /** Text syntax has no marker, so it's the last resort for pasted text. Returns false if the text isn't a diagram. */
-async function importTextSyntax(text: string, host: ImportHost): Promise<boolean> {
-  const [{ parsePastedText }, { detectFormat, needsConversion }, { designFromText }] = await Promise.all([
-    import("#src/io/text-syntax/parse-pasted-text.ts"),
-    import("#src/io/files/identify-file.ts"),
-    import("#src/editor/home/design-from-text.ts"),
-  ]);
+async function importTextSyntax(pasted: string, host: ImportHost): Promise<boolean> {
+  const [{ parsePastedText }, { detectFormat, needsConversion }, { designFromText }, { cleanInput }] =
+    await Promise.all([
+      import("#src/io/text-syntax/parse-pasted-text.ts"),
+      import("#src/io/files/identify-file.ts"),
+      import("#src/editor/home/design-from-text.ts"),
+      import("#src/io/clean-input.ts"),
+    ]);
+  const text = cleanInput(pasted);
   if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || needsConversion(text) || parsePastedText(text) === null)
     return false;
   const read = designFromText(text);

@@ -33,6 +33,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { consumeEvent, hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { cleanInput } from "#src/io/clean-input.ts";
 import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
 import { endsInJourneyBlock } from "#src/io/text-syntax/parse-journey-header.ts";
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
@@ -158,8 +159,9 @@ function QuickAddInput() {
     field.current?.setSelectionRange(at.from + selected.from, at.from + selected.to);
   }
 
-  function onPaste(event: ClipboardEvent): void {
-    const pasted = event.clipboardData.getData("text/plain");
+  function onPaste(event: ClipboardEvent<HTMLTextAreaElement>): void {
+    const raw = event.clipboardData.getData("text/plain");
+    const pasted = cleanInput(raw);
     const tooLarge = checkTextSize(pasted);
     if (tooLarge !== null) {
       event.preventDefault();
@@ -167,8 +169,13 @@ function QuickAddInput() {
       return;
     }
     // Lines that are pasted into a draft continue it.
-    if (text !== "" || !hasTextPane) return;
-    if (pasteIntoPane(session, pasted, area)) event.preventDefault();
+    if (text === "" && hasTextPane && pasteIntoPane(session, pasted, area)) {
+      event.preventDefault();
+    } else if (pasted !== raw) {
+      event.preventDefault();
+      const { selectionStart: from, selectionEnd: to } = event.currentTarget;
+      replaceRange(pasted.replace(/\r\n?/g, "\n"), { from, to });
+    }
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {

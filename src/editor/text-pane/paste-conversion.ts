@@ -4,6 +4,7 @@ import { errorMessageOf } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { importTextEvent } from "#src/editor/shared/import-request.ts";
+import { cleanInput } from "#src/io/clean-input.ts";
 import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
 import { fence } from "#src/io/text-syntax/parse-pasted-text.ts";
@@ -21,7 +22,7 @@ export function pasteConversion(session: Session, engine: TextEngine): Extension
 
   function onPaste({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
     if (view.state.readOnly) return false;
-    const text = clipboardData?.getData("text/plain").replace(/\r\n?/g, "\n") ?? "";
+    const text = cleanInput(clipboardData?.getData("text/plain") ?? "").replace(/\r\n?/g, "\n");
     const type = classifyPaste(text);
     if (type === "mermaid") void pasteMermaid(view, text);
     else if (type === "text" || textAtCopy.includes(text)) return pasteText(view, text);
@@ -51,7 +52,10 @@ export function pasteConversion(session: Session, engine: TextEngine): Extension
     }
   }
 
-  return EditorView.domEventHandlers({ copy: onCopy, cut: onCopy, paste: onPaste });
+  return [
+    EditorView.clipboardInputFilter.of(cleanInput),
+    EditorView.domEventHandlers({ copy: onCopy, cut: onCopy, paste: onPaste }),
+  ];
 }
 
 /** Replaces the selection, and keeps the new lines apart from the text around it. */

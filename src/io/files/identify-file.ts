@@ -6,7 +6,9 @@ import { type DesignReadResult, readDesignFile } from "#src/core/design/file/rea
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
 import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { withPlainSpaces } from "#src/core/util/control-chars.ts";
 import { fail } from "#src/core/util/result.ts";
+import { cleanInput } from "../clean-input.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { reject } from "../formats/format-reader.ts";
@@ -75,7 +77,7 @@ export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory
   const decoded = decodeFileText(bytes);
   if (!decoded.ok) return binary(reject("syntax", `"${name}" ${decoded.problem.message}`, decoded.problem.expected));
   const { text, note } = decoded.value;
-  return identifyText(file, text, note === null ? [] : [{ path: "$", message: note }], kinds);
+  return identifyText(file, cleanInput(text), note === null ? [] : [{ path: "$", message: note }], kinds);
 }
 
 const maxSampleLength = 2_000_000;
@@ -189,7 +191,8 @@ const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/dete
  * Returns the format of another tool's text, or null if it's a design or has no known format. It loads no reader.
  * @param fileName identifies a D2 file that has only plain arrows, which the text syntax has too
  */
-export function detectFormat(text: string, fileName = ""): ReadableFormat | null {
+export function detectFormat(source: string, fileName = ""): ReadableFormat | null {
+  const text = withPlainSpaces(source);
   if (isTerraformPath(fileName)) return readableFormats.find(({ folder }) => folder === "hcl") ?? null;
   if (isDesignText(text) || (isLookalike(text) && !/\.d2$/i.test(fileName))) return null;
   const matches = ({ folder }: ReadableFormat) =>

@@ -1,4 +1,5 @@
 import { isSubset } from "#src/core/util/collections.ts";
+import { removeControlCodes } from "#src/core/util/control-chars.ts";
 
 export const maxLoadTestBytes = 200_000_000;
 
@@ -79,15 +80,13 @@ export function layoutOfHeader(line: string): LoadTestLayout | undefined {
 /** A title, export details, or a code fence can come before a table. */
 export const maxLinesBeforeTable = 30;
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences start with ESC.
-const terminalCodes = /\x1b\[[\d;?]{0,30}[a-z]/gi;
 /** The prefixes of GitHub Actions, Jenkins, Maven, kubectl, and Docker Compose logs. */
 const logPrefixes =
   /^(?:(?:[^\t\n]{1,99}\t[^\t\n]{1,99}\t)?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z |\[[\w :.,/+-]{1,99}\] |[\w.-]{1,99} {1,30}\| (?=\D)){1,3}/gm;
 
 /** Removes what a terminal, a CI log, or a web page adds to a tool's output. Line numbers stay the same. */
 export function cleanOutput(text: string): string {
-  return text.replace(/\r\n?/g, "\n").replace(terminalCodes, "").replace(logPrefixes, "").replaceAll("\u00a0", " ");
+  return removeControlCodes(text).replace(/\r\n?/g, "\n").replace(logPrefixes, "").replaceAll("\u00a0", " ");
 }
 
 /** Returns the layouts that cleaned text matches, most specific first. */

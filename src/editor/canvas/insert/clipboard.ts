@@ -10,6 +10,7 @@ import { isInspectorHiddenSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
+import { cleanInput } from "#src/io/clean-input.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { type PastedText, parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
@@ -89,7 +90,8 @@ export async function pasteTextFromClipboard(tools: CanvasTools): Promise<void> 
 }
 
 /** Opens the import preview for another tool's file, such as a Compose file, and pastes any other text. */
-function pasteContent(tools: CanvasTools, text: string, pointer: Position | null): void {
+function pasteContent(tools: CanvasTools, pasted: string, pointer: Position | null): void {
+  const text = cleanInput(pasted);
   if (text.trim() === "") return;
   if (!couldBeFile(text)) pasteOntoCanvas(tools, text, pointer);
   else void previewIfImportable(text).then((isImport) => isImport || pasteOntoCanvas(tools, text, pointer));

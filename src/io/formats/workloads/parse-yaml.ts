@@ -1,4 +1,5 @@
 import { Composer, type CST, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, type ParsedNode, Parser } from "yaml";
+import { withPlainSpaces } from "#src/core/util/control-chars.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { ReadError } from "#src/io/import/read-error.ts";
@@ -19,7 +20,9 @@ const causes: Readonly<Record<string, string>> = {
 };
 
 /** Parses the documents of a YAML or JSON file, and applies merge keys. Throws a `ReadError` if it can't. */
-export function parseYaml(file: SourceFile, budget: ReadBudget): YamlNode[] {
+export function parseYaml(source: SourceFile, budget: ReadBudget): YamlNode[] {
+  // YAML copied from a web page has no-break spaces, which the parser would take for part of a key or a value.
+  const file = { ...source, text: withPlainSpaces(source.text) };
   try {
     return parseDocuments(file, budget);
   } catch (error) {
