@@ -5,8 +5,9 @@ import { defineConfig } from "vitest/config";
 import { compileHints } from "./scripts/vite-plugins/compile-hints.mjs";
 import { constantImports } from "./scripts/vite-plugins/constant-imports.mjs";
 import { hostedModels } from "./scripts/vite-plugins/hosted-models.mjs";
-import { kernelBinary, kernelLicense } from "./scripts/vite-plugins/kernel.mjs";
-import { logoArtwork, logoLicenses } from "./scripts/vite-plugins/logos.mjs";
+import { kernelBinary } from "./scripts/vite-plugins/kernel.mjs";
+import { licenseNotices } from "./scripts/vite-plugins/license-notices.mjs";
+import { listLogoTerms, logoArtwork } from "./scripts/vite-plugins/logos.mjs";
 import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
 import { preloadLists } from "./scripts/vite-plugins/preload-lists.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
@@ -44,7 +45,7 @@ const rolldownOptions = {
   checks: { bundlerTimings: false },
 };
 
-const licenses = "third-party-licences.md";
+const licenses = licenseNotices(listLogoTerms);
 
 const allTests = ["{src,component-library,scripts,tests}/**/*.test.{ts,tsx}"];
 const slowTests = [
@@ -68,10 +69,9 @@ export default defineConfig({
     react(),
     contentSecurityPolicy(),
     kernelBinary(),
-    kernelLicense(licenses),
-    hostedModels(licenses),
+    hostedModels(),
     logoArtwork(),
-    logoLicenses(licenses),
+    licenses.write,
     templateThumbnails(),
     unpackedFonts(),
     startupChunks(),
@@ -97,14 +97,13 @@ export default defineConfig({
     assetsInlineLimit: 0,
     target: "es2022",
     chunkSizeWarningLimit: 1_500,
-    license: { fileName: licenses },
     rolldownOptions: {
       ...rolldownOptions,
       input: ["index", "embed"].map((page) => `${import.meta.dirname}/src/${page}.html`),
     },
   },
   server: { fs: { allow: [".."] } },
-  worker: { format: "es", plugins: () => [kernelBinary(), hostedModels()], rolldownOptions },
+  worker: { format: "es", plugins: () => [kernelBinary(), hostedModels(), licenses.collect()], rolldownOptions },
   test: {
     root: ".",
     include: testsByTier[tier] ?? allTests,

@@ -13,7 +13,6 @@ if (["install", "ci"].includes(command) && relative(root, from) === "" && isGlob
 
 await ensureInstalled({ quiet: true });
 const folder = join(root, "dist/node");
-const licenses = "third-party-licences.md";
 // Vite can load only after the install.
 const { build } = await import("vite");
 
@@ -27,7 +26,7 @@ await build({
 
 rmSync(folder, { recursive: true, force: true });
 const entries = { plimsoll: "src/cli/main.ts", api: "src/api/api.ts" };
-await buildForNode(entries, folder, licenses);
+await buildForNode(entries, folder, true);
 const declarations = [
   "types",
   ...["result", "data", "plan", "likely", "calibration", "what-if"].map((name) => `${name}-types`),

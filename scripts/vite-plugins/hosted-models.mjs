@@ -51,10 +51,9 @@ export async function priceModels({ version, released, speedClasses }) {
 
 /**
  * Replaces `hosted-model-table.ts` with the listed models and their prices, in the app, the CLI, and the tests.
- * @param {string} [licenses] name of the third-party license file, which misses packages that no module imports
  * @returns {import("vite").Plugin}
  */
-export function hostedModels(licenses = "") {
+export function hostedModels() {
   return {
     name: "plimsoll-hosted-models",
     enforce: "pre",
@@ -63,14 +62,6 @@ export function hostedModels(licenses = "") {
       async handler() {
         const table = await priceModels(JSON.parse(readText(tablePath)));
         return { code: `export const { hostedModels, modelPriceRelease } = ${JSON.stringify(table)};`, map: null };
-      },
-    },
-    generateBundle: {
-      order: "post",
-      handler(_options, bundle) {
-        const list = bundle[licenses];
-        if (list?.type === "asset")
-          list.source += `\n## ${packageName} (MIT)\n\n${readText(`node_modules/${packageName}/LICENSE`)}`;
       },
     },
   };

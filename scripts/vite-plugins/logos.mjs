@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { findEditorAsset } from "../lib/editor-assets.mjs";
-import { listIcons, listSimpleIcons, readJson, readText } from "../lib/icon-sets.mjs";
+import { listIcons, listSimpleIcons } from "../lib/icon-sets.mjs";
 
 /** Icons per file. A file is about 15 kB gzipped. */
 const shardSize = 48;
@@ -52,40 +52,22 @@ export function logoArtwork(usesEditorFiles = false) {
 }
 
 /**
- * Adds the logo packages to the third-party licenses. The bundler misses them, because no module imports them.
- * @param {string} fileName name of the third-party license file
- * @returns {import("vite").Plugin}
+ * Returns the terms that the logo packages' own licenses don't give, for the license file.
+ * @returns {Record<string, string[]>} paragraphs by package name
  */
-export function logoLicenses(fileName) {
-  const heading = (/** @type {string} */ name) => {
-    const { version, license } = readJson(`node_modules/${name}/package.json`);
-    return `## ${name} - ${version} (${license})`;
-  };
+export function listLogoTerms() {
+  const apacheIcons = listSimpleIcons().filter(({ license }) => license === "Apache-2.0");
   return {
-    name: "plimsoll-logo-licenses",
-    apply: "build",
-    generateBundle: {
-      order: "post",
-      handler(_options, bundle) {
-        const list = bundle[fileName];
-        if (list?.type !== "asset") throw new Error(`The build output is missing ${fileName}`);
-        const apacheIcons = listSimpleIcons().filter(({ license }) => license === "Apache-2.0");
-        const paragraphs = [
-          "## Trademarks",
-          "Product names and logos are trademarks of their owners. Plimsoll shows them only to identify products in a diagram, which doesn't imply endorsement. The licenses in this file grant no trademark rights.",
-          heading("aws-icons"),
-          "AWS Architecture Icons are © Amazon Web Services, Inc. or its affiliates, and the MIT license doesn't cover them. AWS allows its customers and partners to use them to create architecture diagrams: https://aws.amazon.com/architecture/icons/",
-          heading("@likec4/icons"),
-          "Azure architecture icons are © Microsoft Corporation, and the MIT license doesn't cover them. You can copy, distribute, and display them only for architecture diagrams, training materials, or documentation. Don't crop, flip, rotate, or distort them, or use them to represent your own product: https://learn.microsoft.com/azure/architecture/icons/",
-          "Google Cloud icons are © Google LLC, and the MIT license doesn't cover them. For their terms, see https://cloud.google.com/icons",
-          heading("@iconify-json/logos"),
-          "SVG Logos by Gil Barbara, under CC0 1.0 Universal. The license text is in the next section.",
-          heading("simple-icons"),
-          `These icons are under the Apache License 2.0, whose text is in the assemblyscript section: ${apacheIcons.map(({ title }) => title).join(", ")}.`,
-          readText("node_modules/simple-icons/LICENSE.md").replace(/^#+ /gm, "").trim(),
-        ];
-        list.source = `${list.source}\n${paragraphs.join("\n\n")}\n`;
-      },
-    },
+    "aws-icons": [
+      "AWS Architecture Icons are © Amazon Web Services, Inc. or its affiliates, and the MIT license doesn't cover them. AWS allows its customers and partners to use them to create architecture diagrams: https://aws.amazon.com/architecture/icons/",
+    ],
+    "@likec4/icons": [
+      "Azure architecture icons are © Microsoft Corporation, and the MIT license doesn't cover them. You can copy, distribute, and display them only for architecture diagrams, training materials, or documentation. Don't crop, flip, rotate, or distort them, or use them to represent your own product: https://learn.microsoft.com/azure/architecture/icons/",
+      "Google Cloud icons are © Google LLC, and the MIT license doesn't cover them. For their terms, see https://cloud.google.com/icons",
+    ],
+    "@iconify-json/logos": ["SVG Logos by Gil Barbara, under CC0 1.0 Universal."],
+    "simple-icons": [
+      `These icons are under the Apache License 2.0, whose text is in the assemblyscript section: ${apacheIcons.map(({ title }) => title).join(", ")}.`,
+    ],
   };
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../lib/processes.mjs";
+import { licenseFileName } from "./license-notices.mjs";
 
 /**
  * Writes the editor's file list and fingerprint into the service worker. The worker script therefore changes with each
@@ -18,6 +19,7 @@ export function offlineFiles() {
       const files = [
         "./",
         ...unhashed,
+        licenseFileName,
         ...Object.keys(bundle)
           .filter((name) => name.startsWith("assets/"))
           .sort(),
@@ -25,6 +27,7 @@ export function offlineFiles() {
       const fingerprint = createHash("sha256")
         .update([...files, ...unhashed.map(readPublicFile)].join())
         .update(readFileSync(join(dir, "index.html")))
+        .update(readFileSync(join(dir, licenseFileName)))
         .digest("hex");
       writeFileSync(
         join(dir, "service-worker.js"),

@@ -97,6 +97,15 @@ test("the editor shares, updates, and works offline under a subpath of a plain s
       await expect(page.getByRole("heading", { name: "Host the editor" })).toBeVisible();
     });
 
+    await test.step("the licenses load offline, whatever content type the host gave them", async () => {
+      await pressButton(page, "All designs");
+      await page.getByRole("button", { name: "Menu", exact: true }).click();
+      await page.getByRole("menuitem", { name: "Licenses" }).click();
+      for (const name of [/^dexie /, /^elkjs /, /^@fontsource-variable\/inter /, /^@likec4\/icons /])
+        await expect(page.getByRole("heading", { name })).toBeVisible();
+      await expect(page.getByRole("link", { name: "https://github.com/kieler/elkjs" })).toBeVisible();
+    });
+
     await test.step("a share link opens in a new browser, where the policy applies without headers", async () => {
       server.listen(port, "127.0.0.1");
       const other = await browser.newContext();

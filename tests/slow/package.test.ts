@@ -130,6 +130,7 @@ describe("installed from a tarball", () => {
       "@pydantic/genai-prices",
     ])
       expect(licenses).toContain(`## ${name} `);
+    expect(read("node_modules/plimsoll/dist/node/third-party-licences.md")).toMatch(/^## assemblyscript .*^NOTICE:/ms);
   });
 
   test("the package is private, so npm refuses to publish it", () => {

@@ -24,6 +24,13 @@ const manual: PaletteCommand = {
   onRun: () => location.assign("#/manual"),
 };
 
+const licenses: PaletteCommand = {
+  id: "licenses",
+  label: "Licenses",
+  keywords: ["third-party", "notices", "open source"],
+  onRun: () => location.assign("#/manual/licenses"),
+};
+
 /** Searches designs, commands, templates, and interview questions from the home page. */
 export function HomeCommandPalette(props: HomeCommandPaletteProps) {
   const { designs, actions, loadQuestionSearch, onOpenTemplate, onClose } = props;
@@ -56,7 +63,11 @@ export function HomeCommandPalette(props: HomeCommandPaletteProps) {
       placeholder="Search designs, templates, and commands"
       find={(query) => [
         { id: "designs", heading: "Designs", commands: rankCommands(designCommands, query) },
-        { id: "do", heading: "Commands", commands: rankCommands([...actions, ...themeCommands, manual], query) },
+        {
+          id: "do",
+          heading: "Commands",
+          commands: rankCommands([...actions, ...themeCommands, manual, licenses], query),
+        },
         { id: "templates", heading: "Templates", commands: rankCommands(templateCommands, query) },
         { id: "questions", heading: "Interview questions", commands: findQuestions?.(query) ?? [] },
       ]}

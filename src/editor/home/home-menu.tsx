@@ -25,6 +25,7 @@ export function HomeMenu({ file, controls, onSaveBackup }: HomeMenuProps): React
     { kind: "separator", id: "help" },
     { id: "manual", label: "Manual", onSelect: () => location.assign("#/manual") },
     { id: "accuracy", label: "Model accuracy", onSelect: () => location.assign("#/fidelity") },
+    { id: "licenses", label: "Licenses", onSelect: () => location.assign("#/manual/licenses") },
   ];
   return <Menu align="end" trigger={<IconButton label="Menu" icon={<Ellipsis size={16} />} />} items={items} />;
 }

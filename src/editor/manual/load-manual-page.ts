@@ -59,10 +59,20 @@ function resolveRoute(route: string): readonly (string | undefined)[] {
   return [page, anchor ?? firstSection];
 }
 
+/**
+ * The build writes this file. The app shows it, because browsers download Markdown or not by the host's content type.
+ * Returns undefined on the development server, which responds with the app's page.
+ */
+async function fetchLicenses(): Promise<string | undefined> {
+  const response = await fetch("third-party-licences.md");
+  const text = await response.text();
+  return text.startsWith("# ") ? text : undefined;
+}
+
 /** Loads `PAGE`, `PAGE/ANCHOR`, or `PAGE#ANCHOR`, or the index if `route` is empty. Returns null if the page doesn't exist. */
 export async function loadManualPage(route: string): Promise<ManualText | null> {
   const [page, anchor] = resolveRoute(route);
-  const text = await files[`../../../docs/${page}.md`]?.();
+  const text = await (page === "licenses" ? fetchLicenses() : files[`../../../docs/${page}.md`]?.());
   if (text === undefined) return null;
   const [, title = "", rest = ""] = /^# (.*?)\r?\n(.*)$/s.exec(text) ?? [];
   return {

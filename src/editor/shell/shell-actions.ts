@@ -54,6 +54,13 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         group: "help",
         run: () => void window.open("#/manual", "_blank", "noreferrer"),
       },
+      {
+        id: "licenses",
+        name: "Licenses",
+        group: "help",
+        keywords: ["third-party", "notices", "open source"],
+        run: () => void window.open("#/manual/licenses", "_blank", "noreferrer"),
+      },
       analyzeAction(session, isPaneShown, showPane),
       ...(showPane === null ? [] : [paneToggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane)]),
       {
