@@ -17,7 +17,7 @@ const schemasByType = new Map<unknown, v.GenericSchema<unknown, DesignQuestion>>
 );
 /** Always fails, with an error that lists every type. */
 const unknownType = v.pipe(
-  v.looseObject({ type: choice(["swap", "growth", "combinations"]) }),
+  recordOf({ type: choice(["swap", "growth", "combinations"]) }),
   v.transform((): DesignQuestion => ({ type: "combinations" })),
 );
 

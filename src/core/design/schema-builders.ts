@@ -136,26 +136,23 @@ export const freeSettings = v.pipe(
 );
 
 /** A schema for a map from IDs to nonnegative numbers. It rebuilds the object to prevent prototype pollution. */
-export const numbersById = objectOf((value, key) => {
+export const numbersById = objectOf(
+  (value): Result<number, string> =>
+    typeof value === "number" && isWithin(value, { least: 0 }) ? succeed(value + 0) : fail("a number of at least 0"),
   // The analysis also lists rows, whose IDs join two IDs with a slash. A file with such a key fails the reference check.
-  if (!key.split("/").every(isValidId)) return fail(`a key with ${idRule}`);
-  return typeof value === "number" && isWithin(value, { least: 0 })
-    ? succeed(value + 0)
-    : fail("a number of at least 0");
-});
+  (key) => key.split("/").every(isValidId),
+);
 
 const maxGuesses = 200;
 
 /** A schema for a map from setting names to rule IDs. Keys must be valid IDs, which prevents prototype pollution. */
 export const rulesByName = v.pipe(
-  v.custom<Readonly<Record<string, string>>>(
-    (value) =>
-      isPlainRecord(value) &&
-      Object.keys(value).length <= maxGuesses &&
-      Object.entries(value).every(([key, rule]) => isValidId(key) && typeof rule === "string" && isValidId(rule)),
-    'an object that maps setting names to rule IDs, such as { "condition": "side-effect" }',
+  objectOf(
+    (rule): Result<string, string> =>
+      typeof rule === "string" && isValidId(rule) ? succeed(rule) : fail('a rule ID, such as "side-effect"'),
+    isValidId,
   ),
-  v.transform((value): Readonly<Record<string, string>> => Object.fromEntries(Object.entries(value))),
+  v.maxEntries(maxGuesses, `at most ${maxGuesses} keys`),
 );
 
 const rangeRule = "two numbers [low, high] with low ≤ high";
@@ -177,15 +174,20 @@ export const rangesByName = objectOf(
   (value): Result<SettingRange, string> => (isRange(value) ? succeed([value[0] + 0, value[1] + 0]) : fail(rangeRule)),
 );
 
-/** An object with any keys. `parse` returns a valid value, or the phrase that completes "Expected". */
-function objectOf<Value>(parse: (value: unknown, key: string) => Result<Value, string>) {
+/**
+ * An object with any keys. Each error points at its own key or value.
+ * @param parse returns a valid value, or the phrase that completes "Expected"
+ * @param isId checks the keys, if they're IDs
+ */
+function objectOf<Value>(parse: (value: unknown) => Result<Value, string>, isId?: (key: string) => boolean) {
   return v.pipe(
     anyObject,
     v.rawTransform(({ dataset: { value: input }, addIssue, NEVER }) => {
       const entries = Object.entries(input).flatMap(([key, value]) => {
-        const parsed = parse(value, key);
+        const origin = isId?.(key) === false ? "key" : "value";
+        const parsed = origin === "key" ? fail(idRule) : parse(value);
         if (parsed.ok) return [[key, parsed.value] as const];
-        addIssue({ message: parsed.problem, path: [{ type: "unknown", origin: "value", input, key, value }] });
+        addIssue({ message: parsed.problem, path: [{ type: "unknown", origin, input, key, value }] });
         return [];
       });
       return entries.length === Object.keys(input).length ? Object.fromEntries(entries) : NEVER;

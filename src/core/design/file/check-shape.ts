@@ -1,6 +1,5 @@
 import * as v from "valibot";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import type { Problem } from "../document.ts";
 import { idRule } from "../ids.ts";
 import { isPlainRecord, scanValue } from "../json-value.ts";
 import { limits } from "../limits.ts";
@@ -34,14 +33,16 @@ export function checkShape<Output>(
 
 function addIssue(issue: v.BaseIssue<unknown>, base: Path, errors: ValidationErrorList): void {
   const path = [...base, ...(issue.path ?? []).map(({ key }) => (typeof key === "number" ? key : String(key)))];
-  errors.add({ ...codeAndMessage(issue, path), path, expected: issue.message });
+  errors.add({ ...describeIssue(issue, path), path, expected: issue.message });
 }
 
-function codeAndMessage(issue: v.BaseIssue<unknown>, path: Path): { code: Problem["code"]; message: string } {
+function describeIssue(issue: v.BaseIssue<unknown>, path: Path): Pick<ValidationError, "code" | "message" | "atKey"> {
   const last = issue.path?.at(-1);
   const input = last === undefined ? issue.input : last.value;
   const name = formatFieldName(path);
   if (issue.type === "object") return { code: "shape", message: `${name} is missing.` };
+  if (last?.origin === "key") return { code: "bad-id", message: `The key ${name} is invalid.`, atKey: true };
+  if (issue.type === "max_entries") return { code: "too-large", message: `${name} has ${issue.received} keys.` };
   if (issue.type === "max_length" && typeof input === "string") {
     return { code: "too-large", message: `${name} has ${input.length} characters.` };
   }

@@ -237,7 +237,7 @@ describe("reports each error's position, cause, and expected value", () => {
     [
       "an invalid per-journey call count",
       withEdgeSetting('"calls": { "j e": "often" }'),
-      `3:92 $.edges[0].settings.calls["j e"] bad-value | "j e" is the string "often". | a key with 1 to 64 characters (letters, digits, periods, colons, hyphens, or underscores)`,
+      `3:85 $.edges[0].settings.calls["j e"] bad-id | The key "j e" is invalid. | 1 to 64 characters (letters, digits, periods, colons, hyphens, or underscores)`,
     ],
     [
       "a missing cache",
