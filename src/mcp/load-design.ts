@@ -8,6 +8,7 @@ import { toOpenOptions } from "#src/api/options.ts";
 import { recordReadWarnings } from "#src/api/read-warnings.ts";
 import type { ImportOptions } from "#src/api/types.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { newerReleaseHint, suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { once } from "#src/core/util/once.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
@@ -160,7 +161,8 @@ function describeFileError(file: string, problem: Problem): string {
   // The importers never quote their input. The design reader does, and only it reports a JSON path or a column.
   if (path === "$" && column === undefined) return `${position}: ${message.replace(/\.$/, "")}; expected ${expected}`;
   const hint = [expected, expected.replace(/, such as .*/s, "")].find(quotesOnlySchemaTerms);
-  return `${position}: ${knownPrefixOf(path)}: ${messagesByCode[code]}${hint === undefined ? "" : `; expected ${hint}`}`;
+  const cause = suggestsNewerRelease(problem) ? `. ${newerReleaseHint.replace(/\.$/, "")}` : "";
+  return `${position}: ${knownPrefixOf(path)}: ${messagesByCode[code]}${cause}${hint === undefined ? "" : `; expected ${hint}`}`;
 }
 
 function quotesOnlySchemaTerms(text: string): boolean {

@@ -228,7 +228,7 @@ test.each([
   ["hunter2=value", /^Rejected: broken: .*supported format/],
   ['{ "token": hunter2 }', /^Rejected: broken:1:12: /],
   [`${designStart}hunter2 }`, /^Rejected: broken:2:1: .*JSON is incomplete/],
-  [`${designStart}"hunter2": 1 }`, /^Rejected: broken:2:1: \$: Unknown key/],
+  [`${designStart}"hunter2": 1 }`, /^Rejected: broken:2:1: \$: Unknown key\. It may be from a newer release/],
   [`${designStart}"nodes": [{ "id": "a", "kind": "hunter2" }] }`, /\$\.nodes\[0\]\.kind: Unknown component type/],
   [
     `${designStart}"nodes": [{ "id": "a", "kind": "cache", "settings": { "hitRatio": "hunter2" } }] }`,

@@ -37,7 +37,7 @@ export async function restoreBackup(
 ): Promise<RestoreOutcome> {
   const counts = { added: 0, trashed: 0, existing: 0, existingInTrash: 0, interviews: 0, goals: 0 };
   const rescued: RestoreSummary["rescued"][number][] = [];
-  const unreadable: string[] = [];
+  const unreadable: RestoreSummary["unreadable"][number][] = [];
   const unresumable: string[] = [];
   // Both maps use a design's ID in the backup as the key.
   const storedIds = new Map<string, string>();
@@ -55,11 +55,11 @@ export async function restoreBackup(
   }
 
   async function restoreDesign(item: Item<"design">): Promise<void> {
-    const { id, name, savedAtMs, nodeCount, edgeCount, isRecovered, trashedAtMs } = item.design;
+    const { id, name, savedAtMs, nodeCount, edgeCount, isRecovered, mayBeNewer = false, trashedAtMs } = item.design;
     const { stored, isAdded, changed: current } = await importDesign(item, false);
     const isInTrash = stored !== null && stored.trashedAtMs !== null;
     if (isAdded && isInTrash) counts.trashed += 1;
-    if (isAdded && isRecovered) rescued.push({ name, savedAtMs });
+    if (isAdded && isRecovered) rescued.push({ name, savedAtMs, mayBeNewer });
     if (!isAdded && current === null) {
       counts.existing += 1;
       if (isInTrash && trashedAtMs === null) counts.existingInTrash += 1;
@@ -103,7 +103,7 @@ export async function restoreBackup(
     async (item) => {
       if (item.type === "design") await restoreDesign(item);
       else if (item.type === "interview") await restoreInterview(item);
-      else unreadable.push(item.name);
+      else unreadable.push(item);
     },
     onProgress,
     signal,

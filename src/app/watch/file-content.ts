@@ -5,6 +5,7 @@ import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference
 import { currentWording, textEngine } from "#src/app/workers/text-engine.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
+import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
@@ -60,7 +61,10 @@ async function readTextFile(base: Design, text: string, history: TextHistory): P
 
 function readJsonFile(base: Design, text: string): Design {
   const read = readDesignFile(text, kindDirectory);
-  if (!read.ok) throw new InvalidFileError(read.problem[0]?.line, read.problem[0]?.message);
+  if (!read.ok) {
+    const problem = mainProblemOf(read.problem);
+    throw new InvalidFileError(problem?.line, problem?.message);
+  }
   // Copying the nodes makes the current products the stored ones, as they are after a reload.
   const nodes = mapValues(withCurrentProducts(read.value).nodes, (node) => {
     const { parent, position, size } = base.nodes.get(node.id) ?? node;

@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import type { Problem } from "#src/core/design/document.ts";
+import { suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { checkBackupSize, listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import type { BackupReaderMessage, BackupReaderRequest } from "#src/features/backup/storage/backup-messages.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
@@ -23,14 +25,20 @@ async function open(file: Blob): Promise<void> {
       const design = read();
       return design.ok
         ? { type: "design", design: design.value, goalsJson: JSON.stringify(goals) }
-        : { type: "broken", name };
+        : brokenItem(name, design.problem);
     });
   for (const { name, me, running, text } of listBackupInterviews(bytes))
     pendingEntries.push(() => {
       const recording = readRecording(text());
-      return recording.ok ? { type: "interview", recording: recording.value, me, running } : { type: "broken", name };
+      return recording.ok
+        ? { type: "interview", recording: recording.value, me, running }
+        : brokenItem(name, recording.problem);
     });
   post({ type: "opened", count: pendingEntries.length });
+}
+
+function brokenItem(name: string, problems: readonly Problem[]): BackupReaderMessage<Recording> {
+  return { type: "broken", name, mayBeNewer: problems.some(suggestsNewerRelease) };
 }
 
 function readNext(): void {

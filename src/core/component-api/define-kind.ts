@@ -228,6 +228,7 @@ function unknownSetting(name: string, kindId: string, fields: ReadonlyMap<string
         : known === ""
           ? "no settings for this component type"
           : `one of ${known}`,
+    ...(suggestion === null && { isUnrecognized: true }),
   };
 }
 

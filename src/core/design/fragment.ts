@@ -20,11 +20,12 @@ import { listedHolders } from "./entities/holders.ts";
 import { canonicalize } from "./file/canonical.ts";
 import { checkReferences } from "./file/check-references.ts";
 import { checkShape, checkValueLimits } from "./file/check-shape.ts";
+import { toFileProblem } from "./file/newer-release.ts";
 import { normalizeImages } from "./file/normalize-images.ts";
 import { parseJsonText } from "./file/parse-json-text.ts";
 import { printJson } from "./file/print-json.ts";
 import { readDesignFile } from "./file/read-design-file.ts";
-import { toProblem, type ValidationError, ValidationErrorList } from "./file/validation-error.ts";
+import { type ValidationError, ValidationErrorList } from "./file/validation-error.ts";
 import { WarningList } from "./file/warning-list.ts";
 import type { DesignImage } from "./image-header.ts";
 import { isPlainRecord } from "./json-value.ts";
@@ -206,7 +207,7 @@ export function readFragment(text: string, kinds: KindDirectory): Result<Fragmen
     });
   }
   const unsafeError = checkValueLimits(value);
-  const toLocatedProblem = (error: ValidationError): Problem => ({ ...toProblem(error), ...locate(error) });
+  const toLocatedProblem = (error: ValidationError): Problem => ({ ...toFileProblem(error), ...locate(error) });
   if (unsafeError !== null) return fail([toLocatedProblem(unsafeError)]);
   const errors = new ValidationErrorList();
   const normalized = Object.hasOwn(value, "images")

@@ -4,6 +4,8 @@ export interface SettingError {
   readonly message: string;
   /** A phrase that completes "Expected …". */
   readonly expected: string;
+  /** True for a setting that the kind doesn't define, unless it looks like a typo. */
+  readonly isUnrecognized?: boolean;
 }
 
 /** The kind lookups that the design document needs. The component library implements this interface. */

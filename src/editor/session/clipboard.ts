@@ -9,6 +9,7 @@ import { updateContainment } from "#src/core/design/commands/update-containment.
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
+import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
 import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -154,8 +155,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     paste(text, target, fallbackAction) {
       const parsed = readFragment(text, kinds);
       if (!parsed.ok) {
-        const [first] = parsed.problem;
-        const reason = first?.message ?? "the text isn't in the design format.";
+        const reason = mainProblemOf(parsed.problem)?.message ?? "the text isn't in the design format.";
         notify("problem", `Can't paste as components: ${reason}`, fallbackAction);
         return false;
       }

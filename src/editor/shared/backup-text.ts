@@ -1,4 +1,5 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { newerReleaseHint } from "#src/core/design/file/newer-release.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
@@ -48,6 +49,11 @@ export function describeSavedDesign({
   return `${formatQuantity(nodeCount, "component")}, ${formatQuantity(edgeCount, "connection")}${time}`;
 }
 
+interface UnreadableItem {
+  readonly name: string;
+  readonly mayBeNewer: boolean;
+}
+
 export interface RestoreSummary {
   readonly added: number;
   readonly trashed: number;
@@ -56,8 +62,8 @@ export interface RestoreSummary {
   readonly existingInTrash: number;
   readonly interviews: number;
   readonly goals: number;
-  readonly rescued: readonly { readonly name: string; readonly savedAtMs: number | null }[];
-  readonly unreadable: readonly string[];
+  readonly rescued: readonly (UnreadableItem & { readonly savedAtMs: number | null })[];
+  readonly unreadable: readonly UnreadableItem[];
   /** The titles of unfinished interviews that have no design to resume on. */
   readonly unresumable: readonly string[];
 }
@@ -68,15 +74,18 @@ export function describeRestore(summary: RestoreSummary): string {
   const inTrash = (count: number) => (count === 0 ? "" : ` (${count} in the trash)`);
   const designs = added === 0 ? null : formatQuantity(added, "design") + inTrash(trashed);
   const skippedText = existing === 0 ? "" : `, skipped ${existing} that already existed${inTrash(existingInTrash)}`;
-  const recoveredText = rescued.map(({ name, savedAtMs }) => {
+  const recoveredText = rescued.map(({ name, savedAtMs, mayBeNewer }) => {
     const when =
       savedAtMs === null ? "from an earlier version" : `from the version saved on ${dateTimeFormat.format(savedAtMs)}`;
-    return ` "${name}" is corrupted and was restored ${when}.`;
+    return ` "${name}" ${mayBeNewer ? "can't be read" : "is corrupted"} and was restored ${when}.`;
   });
-  const unreadableText = unreadable.length === 0 ? "" : ` Couldn't read ${formatQuotedNames(unreadable)}.`;
+  const unreadableNames = unreadable.map(({ name }) => name);
+  const unreadableText = unreadable.length === 0 ? "" : ` Couldn't read ${formatQuotedNames(unreadableNames)}.`;
+  const isNewer = [...rescued, ...unreadable].some(({ mayBeNewer }) => mayBeNewer);
+  const hint = isNewer ? ` This release can't read all of the backup. ${newerReleaseHint}` : "";
   const unresumableText =
     unresumable.length === 0 ? "" : ` You can review ${formatQuotedNames(unresumable)}, but can't resume here.`;
-  return `Added ${listCounts(designs, interviews, goals)}${skippedText}.${recoveredText.join("")}${unreadableText}${unresumableText}`;
+  return `Added ${listCounts(designs, interviews, goals)}${skippedText}.${recoveredText.join("")}${unreadableText}${hint}${unresumableText}`;
 }
 
 function formatQuotedNames(names: readonly string[]): string {

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { replaceImagesWithRefs } from "#src/core/design/file/image-refs.ts";
+import { newerReleaseHint } from "#src/core/design/file/newer-release.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -79,10 +80,13 @@ export function parseDesignRecord(record: DesignRecord, kinds: KindDirectory): S
   if (record.recordVersion > recordVersion) return fail(newerRecordError);
   const text = typeof record.text === "string" ? record.text : "";
   const design = readStoredDesign(text, kinds);
-  if (design.ok && record.checksum === checksum(text)) return design;
-  const message = design.ok
-    ? "The saved design is corrupt: its checksum doesn't match."
-    : "The saved design can't be read. It hasn't been changed, and you can download its raw text.";
+  const isIntact = record.checksum === checksum(text);
+  if (design.ok && isIntact) return design;
+  // An intact record is what some release wrote, so any error in it can be a newer key or value.
+  const cause = isIntact
+    ? `This release can't read the saved design. ${newerReleaseHint}`
+    : "The saved design is corrupt: its checksum doesn't match.";
+  const message = `${cause} The design hasn't been changed, and you can download its raw data.`;
   return fail({ code: "unreadable", message, text, problems: design.ok ? [] : design.problem });
 }
 

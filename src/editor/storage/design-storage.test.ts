@@ -2,6 +2,7 @@ import { IDBFactory, IDBKeyRange } from "fake-indexeddb";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { checksum } from "#src/core/util/checksum.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { type ConnectionStatus, openConnection } from "./connection.ts";
 import { databaseVersion, PlimsollDatabase } from "./database.ts";
@@ -201,6 +202,19 @@ describe("corrupt records", () => {
       database.close();
     },
   );
+
+  test("blames a newer release for an unreadable record only if its checksum matches", async () => {
+    const browser = newBrowser();
+    const { storage } = openTab(browser);
+    const { id } = expectOk(await storage.create(designWith("Newer")));
+    const database = await openRawDatabase(browser);
+    const text = '{"format":"plimsoll","version":1,"nodes":[],"roadmap":[]}';
+    await database.designs.update(id, { text });
+    expect(await storage.load(id)).toMatchObject({ problem: { message: expect.stringContaining("corrupt") } });
+    await database.designs.update(id, { checksum: checksum(text) });
+    expect(await storage.load(id)).toMatchObject({ problem: { message: expect.stringContaining("newer release") } });
+    database.close();
+  });
 
   test("a record from a newer version is neither opened nor overwritten", async () => {
     const browser = newBrowser();

@@ -1,4 +1,5 @@
 import { resolveImageRefs } from "#src/core/design/file/image-refs.ts";
+import { newerReleaseHint, suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
@@ -47,7 +48,8 @@ export function createVersionHistory(
       const { text, images } = readResult.value;
       const design = readStoredDesign(text, kinds);
       if (design.ok) return succeed(resolveImageRefs(design.value, images));
-      const message = "This version can't be read.";
+      const hint = design.problem.some(suggestsNewerRelease) ? ` ${newerReleaseHint}` : "";
+      const message = `This version can't be read.${hint}`;
       return fail({ code: "unreadable", message, text, problems: design.problem });
     },
   };

@@ -95,7 +95,9 @@ test("a share link never ends with punctuation", () => {
 test("an invalid share link reports the reason", () => {
   expect(openLink(linkOf(" ".repeat(6_000_000)))).toContain("larger than 5 MB");
   expect(openLink(validLink.replace("d1.", "d2."))).toContain("newer version");
-  expect(openLink(linkOf("[]"))).toContain("doesn't contain a valid design");
+  expect(openLink(linkOf("[]"))).toContain("has a design that can't be read: The document is an array.");
+  const newer = '{"format":"plimsoll","version":1,"name":7,"roadmap":[]}';
+  expect(openLink(linkOf(newer))).toContain('Unknown key "roadmap". It may be from a newer release');
   fc.assert(
     fc.property(fc.nat(validLink.length - 20), fc.string(), (length, rest) =>
       openLink(validLink.slice(0, length) + rest).startsWith("This link "),

@@ -4,6 +4,7 @@ import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-p
 import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
+import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -96,7 +97,8 @@ export function unpackDesign(payload: string, kinds: KindDirectory): Result<Desi
   if (bytes === null)
     return fail("This link is truncated, or its design is larger than 5 MB. Ask the sender for the design file.");
   const read = readDesignFile(new TextDecoder().decode(bytes), kinds);
-  return read.ok ? succeed(read.value) : fail(`This link doesn't contain a valid design: ${read.problem[0]?.message}`);
+  if (read.ok) return succeed(read.value);
+  return fail(`This link has a design that can't be read: ${mainProblemOf(read.problem)?.message}`);
 }
 
 /** Removes notes, images, and other documentation to shorten a link. Metrics and risks don't change. */

@@ -1,7 +1,7 @@
 import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { checkRangeBound, edgeNumberOf, edgeNumberSettings, isValidEdgeSetting } from "../ranges.ts";
-import { expectedKey } from "./check-shape.ts";
+import { describeUnknownKey } from "./check-shape.ts";
 import { type Path, quote, type RawRecord, type ValidationErrorList } from "./validation-error.ts";
 
 interface RangeRules {
@@ -68,7 +68,7 @@ function checkRanges(record: RawRecord, rules: RangeRules, errors: ValidationErr
         code: "unknown-key",
         path,
         message: `${quote(name)} doesn't support a range.`,
-        expected: expectedKey(name, rules.numericSettings),
+        expected: describeUnknownKey(name, rules.numericSettings).expected,
         atKey: true,
       });
     } else if (Array.isArray(range)) {

@@ -255,6 +255,7 @@ export function checkKind(node: RawRecord, kinds: KindDirectory, errors: Validat
       path: [...node.path, "kind"],
       message: `Unknown component type ${quote(kind)}.`,
       expected: suggestions === "" ? "a type from the catalog" : `a type from the catalog, such as ${suggestions}`,
+      isUnrecognized: suggestions === "",
     });
     return;
   }
@@ -262,7 +263,7 @@ export function checkKind(node: RawRecord, kinds: KindDirectory, errors: Validat
   if (!isPlainRecord(settings)) return;
   for (const error of kinds.checkSettings(kind, settings)) {
     const path = [...node.path, "settings", ...error.path];
-    errors.add({ code: "bad-value", path, message: error.message, expected: error.expected });
+    errors.add({ ...error, code: "bad-value", path });
   }
 }
 

@@ -79,16 +79,19 @@ function addUnknownKeys(schema: unknown, value: unknown, path: Path, errors: Val
       code: "unknown-key",
       path: [...path, key],
       message: `Unknown key ${quote(key)}.`,
-      expected: expectedKey(key, Object.keys(entries)),
-      atKey: true,
+      ...describeUnknownKey(key, Object.keys(entries)),
     });
   }
   return found;
 }
 
-export function expectedKey(key: string, known: readonly string[]): string {
+export function describeUnknownKey(
+  key: string,
+  known: readonly string[],
+): Pick<ValidationError, "expected" | "atKey" | "isUnrecognized"> {
   const suggestion = findClosestMatch(key, known);
-  return suggestion === null ? `one of ${known.map((name) => `"${name}"`).join(", ")}` : `"${suggestion}"`;
+  if (suggestion !== null) return { expected: `"${suggestion}"`, atKey: true };
+  return { expected: `one of ${known.map((name) => `"${name}"`).join(", ")}`, atKey: true, isUnrecognized: true };
 }
 
 /** Checks a value's depth, size, and reserved keys. Run this before any recursive validation. */

@@ -15,10 +15,11 @@ import { settleShapes } from "../style/shapes.ts";
 import { textField } from "../text/stored-text.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape, checkValueLimits } from "./check-shape.ts";
+import { toFileProblem } from "./newer-release.ts";
 import { normalizeDesign } from "./normalize-design.ts";
 import { parseJsonText, type TextLimits } from "./parse-json-text.ts";
 import { upgradeToCurrent } from "./upgrade-design.ts";
-import { formatPath, toProblem, type ValidationError, ValidationErrorList } from "./validation-error.ts";
+import { formatPath, type ValidationError, ValidationErrorList } from "./validation-error.ts";
 import type { InputWarning } from "./warning-list.ts";
 
 interface ReadLimits extends TextLimits {
@@ -41,7 +42,7 @@ export function readDesignFile(text: string, kinds: KindDirectory, bounds: ReadL
   const { value, extensions, locate } = parsed.value;
   const result = readValue(value, kinds, bounds);
   if (!result.ok) {
-    const problems = result.problem.map((error): Problem => ({ ...toProblem(error), ...locate(error) }));
+    const problems = result.problem.map((error): Problem => ({ ...toFileProblem(error), ...locate(error) }));
     return fail(problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0)));
   }
   const { design, notes } = result.value;
@@ -66,7 +67,7 @@ export function readStoredDesign(text: string, kinds: KindDirectory): DesignRead
 /** Validates an already parsed value, such as a stored record or a worker message. */
 export function readDesignValue(value: unknown, kinds: KindDirectory): Result<Design, readonly Problem[]> {
   const result = readValue(value, kinds);
-  return result.ok ? succeed(result.value.design) : fail(result.problem.map(toProblem));
+  return result.ok ? succeed(result.value.design) : fail(result.problem.map(toFileProblem));
 }
 
 interface ValidatedDesign {

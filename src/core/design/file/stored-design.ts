@@ -28,6 +28,8 @@ export interface ReadableDesign extends StoredDesign {
   readonly edgeCount: number;
   /** True if the last save is corrupt and this design is the newest intact version. */
   readonly isRecovered?: true;
+  /** True if the last save may be from a newer release instead of corrupt. */
+  readonly mayBeNewer?: boolean;
 }
 
 /** Matches the raw records that the recovery page and the error screen download: an array whose first key is `store`. */

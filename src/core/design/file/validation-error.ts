@@ -18,6 +18,8 @@ export interface ValidationError {
   readonly expected: string;
   /** True if the error refers to the key rather than its value. */
   readonly atKey?: boolean;
+  /** True for a key or component type that this release doesn't define, unless it looks like a typo. */
+  readonly isUnrecognized?: boolean;
 }
 
 /** Returns a notice if a file's list of errors may be incomplete. */

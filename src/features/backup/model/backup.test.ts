@@ -110,9 +110,23 @@ describe("a backup archive", () => {
       const [restored] = readAll(backupOf([{ ...storedDesign("b", "Broken"), revision: 3, text, versions }]));
       expect(restored?.read).toMatchObject({
         ok: true,
-        value: { name: "Second state", isRecovered: true, savedAtMs: intact.savedAtMs, revision: 3, versions },
+        value: {
+          name: "Second state",
+          isRecovered: true,
+          mayBeNewer: false,
+          savedAtMs: intact.savedAtMs,
+          revision: 3,
+          versions,
+        },
       });
     }
+  });
+
+  test("tells a newer release's design from a corrupt one when it recovers an earlier version", () => {
+    const versions = [{ revision: 1, savedAtMs: null, name: null, text: storedDesign("b", "First state").text }];
+    const text = '{"format":"plimsoll","version":1,"nodes":[],"roadmap":[]}';
+    const [restored] = readAll(backupOf([{ ...storedDesign("b", "Newer"), revision: 2, text, versions }]));
+    expect(restored?.read).toMatchObject({ value: { name: "First state", isRecovered: true, mayBeNewer: true } });
   });
 
   test("embeds images in the design file, and stores the images of earlier versions once", () => {

@@ -1,6 +1,7 @@
 import { type UnzipFileInfo, unzipSync } from "fflate";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { extractImagesFromText, findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-refs.ts";
+import { suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { ReadableDesign, StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
@@ -152,10 +153,11 @@ function toReadableDesign(design: StoredDesign, kinds: KindDirectory): Result<Re
     const text = read.value.images.size === 0 ? design.text : printDesignFile(read.value);
     return succeed({ ...design, ...summarizeDesign(read.value), text });
   }
+  const mayBeNewer = read.problem.some(suggestsNewerRelease);
   for (const { text, savedAtMs } of newestFirst(design.versions)) {
     const earlier = readStoredDesign(text, kinds);
     if (earlier.ok)
-      return succeed({ ...design, ...summarizeDesign(earlier.value), text, savedAtMs, isRecovered: true });
+      return succeed({ ...design, ...summarizeDesign(earlier.value), text, savedAtMs, isRecovered: true, mayBeNewer });
   }
   return read;
 }

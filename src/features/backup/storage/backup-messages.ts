@@ -31,7 +31,7 @@ export type BackupReaderRequest = { readonly type: "open"; readonly file: Blob }
 export type BackupItem<Recording> =
   | { readonly type: "design"; readonly design: ReadableDesign; readonly goalsJson: string }
   | ({ readonly type: "interview"; readonly recording: Recording } & Pick<InterviewRow, "me" | "running">)
-  | { readonly type: "broken"; readonly name: string };
+  | { readonly type: "broken"; readonly name: string; readonly mayBeNewer: boolean };
 
 export type BackupReaderMessage<Recording> =
   | { readonly type: "opened"; readonly count: number }

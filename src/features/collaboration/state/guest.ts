@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { applyChange, diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { guestIdSuffix } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -130,7 +131,7 @@ export function startGuest(options: GuestOptions): Guest {
   function catchUp(state: SyncMessageOf<"state">, hostId: string): void {
     const parsed = state.design === null ? null : readDesignValue(state.design, kinds);
     if (parsed?.ok === false) {
-      setState({ failure: parsed.problem[0]?.message ?? "" });
+      setState({ failure: mainProblemOf(parsed.problem)?.message ?? "" });
       return;
     }
     const from = parsed?.value ?? confirmed?.design;

@@ -2,15 +2,10 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape } from "#src/core/design/file/check-shape.ts";
+import { toFileProblem } from "#src/core/design/file/newer-release.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import {
-  type Path,
-  quote,
-  toProblem,
-  type ValidationError,
-  ValidationErrorList,
-} from "#src/core/design/file/validation-error.ts";
+import { type Path, quote, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -38,7 +33,7 @@ export function readQuestion(text: string): Result<Question, readonly Problem[]>
   }
   const validationErrors = [...(question === null ? [] : validateQuestionSpec(question)), ...errors.all];
   if (question === null || validationErrors.length > 0)
-    return fail(validationErrors.map((error) => ({ ...toProblem(error), ...parsed.value.locate(error) })));
+    return fail(validationErrors.map((error) => ({ ...toFileProblem(error), ...parsed.value.locate(error) })));
   const { reference } = question;
   const read = reference && "design" in reference ? readDesignValue(reference.design, kindDirectory) : null;
   if (read?.ok !== false) return succeed(question);

@@ -4,9 +4,10 @@ import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape, checkValueLimits } from "#src/core/design/file/check-shape.ts";
+import { toFileProblem } from "#src/core/design/file/newer-release.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { quote, toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
+import { quote, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -31,7 +32,7 @@ export function readRecording(text: string): Result<Recording, readonly Problem[
   if (!parsed.ok) return parsed;
   const { value, locate } = parsed.value;
   const reject = (errors: readonly ValidationError[]) =>
-    fail(errors.map((error) => ({ ...toProblem(error), ...locate(error) })));
+    fail(errors.map((error) => ({ ...toFileProblem(error), ...locate(error) })));
   const blocked = checkValueLimits(value, bounds.values);
   if (blocked !== null) return reject([blocked]);
   const errors = new ValidationErrorList();
