@@ -8,7 +8,7 @@ import { root } from "./processes.mjs";
  */
 
 export const readText = (/** @type {string} */ path) => readFileSync(join(root, path), "utf8");
-export const readJson = (/** @type {string} */ path) => JSON.parse(readText(path));
+const readJson = (/** @type {string} */ path) => JSON.parse(readText(path));
 
 /** @returns {Record<string, string[]>} product names by icon ID */
 const readProducts = () => readJson("src/io/logos/logo-products.json");
