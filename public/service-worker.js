@@ -3,15 +3,24 @@
 const { scope } = self.registration;
 const cachePrefix = `plimsoll ${scope} `;
 const cacheName = cachePrefix + build.fingerprint;
-const appFiles = new Set(build.files.map((file) => new URL(file, scope).href));
+const appFiles = new Set([...build.files, build.licenses].map((file) => new URL(file, scope).href));
 const isHashed = (url) => url.startsWith(`${scope}assets/`);
 // Other sites on this origin share the cache storage.
 const listOwnCaches = async () => (await caches.keys()).filter((name) => name.startsWith(cachePrefix));
 
-self.addEventListener("install", (event) => {
-  const requests = [...appFiles].map((url) => new Request(url, { cache: isHashed(url) ? "default" : "reload" }));
-  event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(requests)));
-});
+self.addEventListener("install", (event) => event.waitUntil(install()));
+
+function toRequest(file) {
+  const url = new URL(file, scope).href;
+  return new Request(url, { cache: isHashed(url) ? "default" : "reload" });
+}
+
+async function install() {
+  const cache = await caches.open(cacheName);
+  await cache.addAll(build.files.map(toRequest));
+  // Some hosts don't serve Markdown files, which must not prevent offline use.
+  await cache.add(toRequest(build.licenses)).catch(() => {});
+}
 
 // A new version stays inactive until the user accepts the update or closes every tab of the old version.
 self.addEventListener("message", () => self.skipWaiting());

@@ -19,7 +19,6 @@ export function offlineFiles() {
       const files = [
         "./",
         ...unhashed,
-        licenseFileName,
         ...Object.keys(bundle)
           .filter((name) => name.startsWith("assets/"))
           .sort(),
@@ -31,7 +30,7 @@ export function offlineFiles() {
         .digest("hex");
       writeFileSync(
         join(dir, "service-worker.js"),
-        `const build = ${JSON.stringify({ fingerprint, files })};\n${readPublicFile("service-worker.js")}`,
+        `const build = ${JSON.stringify({ fingerprint, files, licenses: licenseFileName })};\n${readPublicFile("service-worker.js")}`,
       );
     },
   };
