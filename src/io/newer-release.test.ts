@@ -24,8 +24,8 @@ test.each([
   ["setting", withNode({ settings: { roadmap: 1 } })],
   ["component type", withNode({ kind: "xyzzy" })],
 ])("an unknown %s may be from a newer release", (_, fields) => {
-  const messages = problemsOf(fields).map(({ message }) => message);
-  expect(messages).toEqual(Array(3).fill(expect.stringContaining(newerReleaseHint)));
+  const problem = { message: expect.stringContaining(newerReleaseHint), mayBeNewer: true };
+  expect(problemsOf(fields)).toMatchObject(Array(3).fill(problem));
 });
 
 test.each([

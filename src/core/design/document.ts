@@ -382,6 +382,8 @@ export interface Problem {
   readonly message: string;
   /** A phrase that completes "Expected …". */
   readonly expected: string;
+  /** Set if a newer release may have written the rejected key, setting, or component type. */
+  readonly mayBeNewer?: true;
   /** One-based position in the source text, if the input was text. */
   readonly line?: number;
   readonly column?: number;

@@ -5,12 +5,13 @@ export const newerReleaseHint = "It may be from a newer release of Plimsoll. Rel
 
 /** Converts an error in saved or shared data. Unlike an edit, such data can come from another release. */
 export function toFileProblem(error: ValidationError): Problem {
-  const message = error.isUnrecognized ? `${error.message} ${newerReleaseHint}` : error.message;
-  return toProblem({ ...error, message });
+  const problem = toProblem(error);
+  if (!error.isUnrecognized) return problem;
+  return { ...problem, message: `${problem.message} ${newerReleaseHint}`, mayBeNewer: true };
 }
 
-export function suggestsNewerRelease({ message }: Pick<Problem, "message">): boolean {
-  return message.endsWith(newerReleaseHint);
+export function suggestsNewerRelease({ mayBeNewer }: Pick<Problem, "mayBeNewer">): boolean {
+  return mayBeNewer === true;
 }
 
 /** Chooses the error for a place that shows only one. A newer release can also explain the others. */
