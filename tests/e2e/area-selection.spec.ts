@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { boxOf, componentNodes, settledBoxOf } from "./support/canvas.ts";
+import { boxOf, componentNodes, drag, settledBoxOf } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
 import { componentNode, dropFile, openHome, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -81,6 +81,18 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
     await page.mouse.click(onSecond.x, onSecond.y);
     await expect(page.getByRole("button", { name: /^Undo: Reverse Users/ })).toBeVisible();
     await expect(componentNode(page, "Users")).toHaveAccessibleName(/^Users, client/);
+  });
+
+  await test.step("Alt drags a copy of a selected subnet by one of its cards", async () => {
+    const subnet = await boxOf(item(page, "network-4"));
+    const count = await items(page).count();
+    await dragArea(page, expandBox(subnet, 5));
+    await expectSelected(page, ["network-4", "undecided-10"]);
+    await page.keyboard.down("Alt");
+    await drag(page, item(page, "undecided-10"), { by: { x: 0, y: 140 }, steps: 4 });
+    await page.keyboard.up("Alt");
+    await expect(items(page)).toHaveCount(count + 2);
+    expect(await boxOf(item(page, "network-4"))).toEqual(subnet);
   });
 
   await test.step("a copied zone pastes into a design that just opened", async () => {

@@ -69,8 +69,10 @@ function expectOnlyIntent(beforeText: string, afterText: string, tabs: Tabs, int
     const contents = withContents(old, { effect: "nothing", chosen: [...scope] });
     const allowed = { ...intent, scope: contents, isOpen: isView === tabs.isView };
     expect(findSideEffects(old, current, allowed), `side effects in ${name}`).toEqual([]);
-    // A card has one size in every diagram, but containers grow only in the open one.
-    const tight = allowed.isOpen ? intent.chosen : [...current.containers];
+    // A copy is as tight as its original. A card has one size in every diagram, but only the open one grows around it.
+    const tight = [...current.containers].filter(
+      (id) => intent.chosen.includes(id) || !old.containers.has(id) || !allowed.isOpen,
+    );
     const oldStrays = findStrays(old);
     const strays = findStrays(current, tight).filter((stray) => !oldStrays.includes(stray));
     expect(strays, `containers in ${name}`).toEqual([]);
@@ -110,7 +112,7 @@ for (const seed of range(bySize({ small: 3, full: 50 })).map((index) => index + 
       const items = await readScreen(page);
       const area = expandBox(await boxOf(page.locator(".react-flow")), -90);
       const intent = await gestures[name]?.({ page, random, diagram, items, area, clipboard });
-      if (intent?.effect === "add" || (intent && name === "reverse"))
+      if (intent?.effect === "add" || intent?.effect === "reverse")
         await expect.poll(() => savedText(page)).not.toBe(before);
       const after = await savedText(page);
       if (!intent || intent.effect === "nothing") expect(after).toBe(before);

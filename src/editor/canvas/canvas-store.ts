@@ -347,8 +347,10 @@ export function createCanvasStore(session: Session): CanvasStore {
       // Exclude items that only moved with a frame.
       const directlyDragged = excluding(ids, frameContents);
       const into = asCopy ? null : getState().insertInto;
-      const from = stored.get(primary)?.position;
-      const to = positions.get(primary);
+      // The item under the pointer has no move of its own if its container is dragged too.
+      const lead = [primary, ...ids].find((id) => positions.has(id)) ?? primary;
+      const from = stored.get(lead)?.position;
+      const to = positions.get(lead);
       resetDrag();
       if (positions.size > 0) {
         const subject =

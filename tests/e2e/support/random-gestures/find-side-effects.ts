@@ -1,7 +1,7 @@
 import type { Annotation, Design, DesignEdge, DesignNode, JsonValue } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
 import { type Box, centerOf, containsBox, containsPoint, expandBox } from "#src/core/design/geometry/box.ts";
-import { userSettings } from "#src/core/design/guesses.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { anchorChainOf, canvasItem, canvasItems } from "#src/core/design/queries.ts";
 import { excluding, sumBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -23,10 +23,10 @@ export function withContents({ shown, boxes }: Diagram, { chosen, effect }: Inte
   return new Set([...roots, ...inside.map(({ id }) => id)]);
 }
 
-/** Returns what the user set on an item, apart from where it is. */
-function statedFields(item: DesignNode | Annotation | DesignEdge) {
+/** Returns what the user set on an item, apart from where it is. `earlier` decides which fields were guesses. */
+function statedFields(item: DesignNode | Annotation | DesignEdge, earlier: object = item) {
   const { position, size, parent, pinnedTo, ends, guessed, settings, ...rest }: Record<string, unknown> = { ...item };
-  const fields = Object.entries(rest).filter(([key]) => !Object.hasOwn(guessed ?? {}, key));
+  const fields = Object.entries(rest).filter(([key]) => !isGuessed(earlier, key));
   return { ...Object.fromEntries(fields), settings: "type" in item ? {} : userSettings(item) };
 }
 
@@ -65,7 +65,9 @@ function findItemChanges(before: Diagram, after: Diagram, { effect, scope, isOpe
     // A view of a container loses what leaves that container.
     const hasLeftView = !isOpen && after.model.nodes.has(id);
     if (item === undefined) return (canChange && effect === "delete") || hasLeftView ? [] : `${id} is gone`;
-    if (!sameJson(statedFields(old), statedFields(item))) return `${id} has other fields`;
+    if (!sameJson(statedFields(old), statedFields(item, old))) return `${id} has other fields`;
+    const isRetyped = "kind" in old && "kind" in item && old.kind !== item.kind && old.kind !== "undecided";
+    if (isRetyped && effect === "reverse") return `${id} has another type`;
     const oldBox = before.boxes.get(id);
     const box = after.boxes.get(id);
     // An arrow follows the items that it's attached to.
@@ -95,7 +97,7 @@ function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope 
     const edge = after.model.edges.get(id);
     const hasLostEnd = !after.model.nodes.has(source) || !after.model.nodes.has(target);
     if (edge === undefined) return effect === "delete" && (scope.has(id) || hasLostEnd) ? [] : `${id} is gone`;
-    if ((effect === "rewire" && scope.has(id)) || split.includes(edge)) return [];
+    if (((effect === "reconnect" || effect === "reverse") && scope.has(id)) || split.includes(edge)) return [];
     return sameJson(lastingFields(old), lastingFields(edge)) ? [] : `${id} has other fields`;
   });
   const addedCount = after.model.edges.size - before.model.edges.size;

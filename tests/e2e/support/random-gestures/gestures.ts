@@ -20,7 +20,7 @@ export interface Stage {
 
 /** What a gesture can do to the design. */
 export interface Intent {
-  readonly effect: "nothing" | "move" | "add" | "rewire" | "delete";
+  readonly effect: "nothing" | "move" | "add" | "reconnect" | "reverse" | "delete";
   /** The items that the user chose. */
   readonly chosen: readonly string[];
 }
@@ -135,14 +135,14 @@ const reconnect: Gesture = async (stage) => {
   const id = await clickItem(stage, pick(stage.random, connectionsOf(stage)));
   const ends = "[data-line-handle=source], [data-line-handle=target]";
   if (!target || id === null || !(await dragHandle(stage, ends, () => centerOf(target.box)))) return null;
-  return { effect: "rewire", chosen: [id] };
+  return { effect: "reconnect", chosen: [id] };
 };
 
 const reverse: Gesture = async (stage) => {
   const id = await clickItem(stage, pick(stage.random, connectionsOf(stage)));
   if (id === null) return null;
   await stage.page.keyboard.press("Shift+H");
-  return { effect: "rewire", chosen: [id] };
+  return { effect: "reverse", chosen: [id] };
 };
 
 /** Presses a shortcut, if enough items other than connections are selected. */
