@@ -4,6 +4,7 @@ import { withoutCopiedProposals } from "#src/core/design/proposals/copied-propos
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { withoutCommentedProposals } from "#src/io/text-syntax/proposals/commented-proposals.ts";
 
 /** False if the user has turned off the proposals in Share. */
 export const includesProposalsSlice = defineSlice(() => true);
@@ -13,7 +14,7 @@ function withSharedProposals(open: Pick<SessionState, "stored" | "proposalId">, 
   const { stored, proposalId } = open;
   if (includesAll) return stored;
   const proposals = new Map([...stored.proposals].filter(([id]) => id === proposalId));
-  return withoutCopiedProposals({ ...stored, proposals });
+  return withoutCommentedProposals(withoutCopiedProposals({ ...stored, proposals }));
 }
 
 /** Returns the design that a link, a file, or an export contains. */

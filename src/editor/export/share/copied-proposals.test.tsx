@@ -91,6 +91,17 @@ test.each([
   expect(printDesignFile(session.getStored())).toMatch(secret);
 });
 
+test("a proposal that's commented out leaves only with Include proposals, and other comments stay", async () => {
+  const [current = "", , ...block] = text.split("\n");
+  const lines = ["# Reviewed in May", current, ...block.map((line) => `# ${line}`), "# Next: search"];
+  await openFileTab({ ...withLayout(sketchFrom(current)), text: { lines } });
+  await screen.findByText("Includes Replace the billing vendor.");
+  await expect.poll(previewText).toMatch(/Confidential/);
+  await click("switch", "Include proposals");
+  await screen.findByText("No proposals are included.");
+  await expect.poll(previewText).toMatch(/^(?!.*(?:billing|Confidential)).*Reviewed in May.*Next: search/s);
+});
+
 test("an alternative that the author wrote is shared without the proposals", async () => {
   const session = await openFileTab(older);
   await click("switch", "Include proposals");

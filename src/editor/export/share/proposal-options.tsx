@@ -11,6 +11,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
+import { listCommentedProposals } from "#src/io/text-syntax/proposals/commented-proposals.ts";
 import styles from "./share.module.css";
 
 const tabsWithChoice: readonly ShareTabId[] = ["link", "picture", "report", "file"];
@@ -21,7 +22,9 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
   const proposals = useSession(({ stored }) => stored.proposals);
   const openId = useSession(({ proposalId }) => proposalId);
   const includesAll = useUi(includesProposalsSlice);
-  const hasCopies = useSession(({ stored }) => listCopiedProposals(stored).length > 0);
+  const hasCopies = useSession(
+    ({ stored }) => listCopiedProposals(stored).length + listCommentedProposals(stored).length > 0,
+  );
   const shared = useSharedDesign();
   if (proposals.size === 0 && !hasCopies) return null;
   const hasChoice = tabsWithChoice.includes(tab);
@@ -52,7 +55,8 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
 }
 
 function describeIncluded(shared: Design): string {
-  const names = Array.from(shared.proposals.values(), ({ name }) => name);
+  const listed = Array.from(shared.proposals.values(), ({ name }) => name);
+  const names = [...listed, ...listCommentedProposals(shared)];
   const copiedNames = listCopiedProposals(shared);
   const sentences = [
     names.length > 0 && `Includes ${formatShortList(names)}.`,
