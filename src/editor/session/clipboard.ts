@@ -10,7 +10,14 @@ import type { Annotation, Design, Position } from "#src/core/design/document.ts"
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
-import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
+import {
+  copyFragment,
+  expandSelection,
+  type Fragment,
+  printFragment,
+  readFragment,
+  withDependents,
+} from "#src/core/design/fragment.ts";
 import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
@@ -28,14 +35,14 @@ import {
   canvasItems,
   undeletableItems,
 } from "#src/core/design/queries.ts";
-import { hasKeys, idsOf, indexById } from "#src/core/util/collections.ts";
+import { excluding, hasKeys, idsOf, indexById, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { formatTextError, planText } from "#src/io/text-syntax/plan-text.ts";
 import { upsertWithWording } from "#src/io/with-wording.ts";
-import { describeItems } from "./describe-items.ts";
+import { describeItems, describeRemoval } from "./describe-items.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
 
@@ -83,7 +90,15 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     const ids = [...itemIds.filter((id) => !undeletable.has(id)), ...selectedEdges];
     if (itemIds.some((id) => undeletable.has(id)))
       notify("info", "Locked items and their groups weren't deleted. Press Ctrl+Shift+L to unlock an item.");
-    if (ids.length > 0) runOrNotify(`Delete ${describeItems(diagram, ids)}`, removeItems, { ids });
+    if (ids.length > 0) runOrNotify(`Delete ${describeRemoval(diagram, ids)}`, removeItems, { ids });
+  }
+
+  /** Also removes the pinned notes and the arrows that were copied with the items. Deleting leaves those. */
+  function removeCutItems(): void {
+    const { diagram } = current();
+    const ids = itemsToCopy();
+    const deletable = excluding(ids, [...undeletableItems(diagram)]);
+    removeUnlocked(unique([...ids, ...expandSelection(diagram, deletable)]));
   }
 
   /** Selects the top-level items among those that were added. */
@@ -219,7 +234,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       insertFragment(label, fragment, { center: middle, container: move.container }, move.by, duplicateFragment);
     },
     removeSelection: () => removeUnlocked([...current().selectedNodes]),
-    removeCutItems: () => removeUnlocked(itemsToCopy()),
+    removeCutItems,
   };
 }
 

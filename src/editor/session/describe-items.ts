@@ -1,4 +1,6 @@
 import { annotationLabels } from "#src/core/design/annotations.ts";
+import { without } from "#src/core/design/commands/command-result.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { expandSelection } from "#src/core/design/fragment.ts";
 import { recordName } from "#src/core/design/names.ts";
@@ -6,6 +8,7 @@ import { ancestorsOf } from "#src/core/design/queries.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 
 /** Describes items and their contents for an undo label, such as "Region and 4 components" or "1 connection". */
 export function describeItems(design: Design, ids: Iterable<string>): string {
@@ -28,4 +31,10 @@ export function describeItems(design: Design, ids: Iterable<string>): string {
   }
   const phrases = [...counts].map(([noun, total]) => formatQuantity(total, noun));
   return joinWithAnd(group === undefined ? phrases : [recordName(group), ...phrases]);
+}
+
+/** Like `describeItems`, but leaves out the notes and arrows that outlast the items. */
+export function describeRemoval(design: Design, ids: readonly string[]): string {
+  const remaining = valueOrNull(removeItems(design, { ids }))?.annotations.keys() ?? [];
+  return describeItems({ ...design, annotations: without(design.annotations, new Set(remaining)) }, ids);
 }
