@@ -3,6 +3,7 @@ import { alignItems } from "#src/core/design/commands/align-items.ts";
 import { shiftItems } from "#src/core/design/commands/shift-items.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { absolutePosition } from "#src/core/design/queries.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { openSession } from "#tests/support/editor/session.ts";
@@ -61,4 +62,30 @@ test("the note of a deleted card joins only a container that it's drawn in", () 
   expect(session.getDesign().annotations.get("note")).toEqual(
     expect.objectContaining({ position: { x: 516, y: 248 } }),
   );
+});
+
+test("a frame takes its contents along if it's nudged or aligned", () => {
+  const frame: Annotation = {
+    id: "frame",
+    type: "frame",
+    position: { x: 480, y: -40 },
+    size: { width: 300, height: 200 },
+  };
+  const { session } = openSession({ ...design, annotations: indexById([frame]) });
+  session.run("Move", shiftItems, { positions: new Map([["frame", { x: 488, y: -40 }]]), kinds });
+  expect(absolutePosition(session.getDesign(), "api")).toEqual({ x: 524, y: 48 });
+  session.run("Align", alignItems, { ids: ["frame", "zone", "api", "users"], side: "left", kinds });
+  expect(absolutePosition(session.getDesign(), "api")).toEqual({ x: 36, y: 48 });
+});
+
+test("Cut takes a pinned note along, and Delete neither removes nor counts it", () => {
+  const { session, state } = openSession(design);
+  session.select(["api"], []);
+  session.removeSelection();
+  expect([state().undoLabel, state().design.annotations.size]).toEqual(["Delete 1 component", 1]);
+  session.undo();
+  const copied = session.copySelection() ?? "";
+  session.removeCutItems();
+  session.paste(copied);
+  expect([...state().design.annotations.values()]).toMatchObject([{ pinnedTo: "api" }]);
 });

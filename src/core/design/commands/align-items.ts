@@ -1,7 +1,7 @@
 import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Position } from "../document.ts";
-import { itemBoxesOf } from "../frame-contents.ts";
+import { itemBoxesOf, itemsInFrame } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
 import { type Axis, lengthKeys } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
@@ -63,13 +63,14 @@ interface Item {
   readonly box: Box;
 }
 
-/** Omits the items that follow another one: children, pinned notes, and attached arrows. */
+/** Omits the items that follow another one: children, the contents of frames, pinned notes, and attached arrows. */
 function outermostBoxes(design: Design, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
   const selected = new Set(ids);
   const boxes = itemBoxesOf(design, kinds.isContainer);
+  const framed = new Set(ids.flatMap((id) => itemsInFrame(design, boxes, id)));
   return [...selected].flatMap((id) => {
     const box = boxes.get(id);
-    const isInside = anchorChainOf(design, id).some((ancestor) => selected.has(ancestor));
+    const isInside = framed.has(id) || anchorChainOf(design, id).some((ancestor) => selected.has(ancestor));
     const isAttached = design.annotations.get(id)?.ends?.some((end) => "at" in end);
     return box === undefined || isInside || isAttached ? [] : [{ id, box }];
   });
