@@ -138,9 +138,10 @@ function shouldDefer(actions: readonly RegisteredAction[], event: KeyboardEvent)
 }
 
 function startTextEntry(tools: CanvasTools, text: string): void {
-  const { selectedNodes, selectedEdges } = tools.session.getState();
+  const { selectedNodes, selectedEdges, tool } = tools.session.getState();
   const [only, ...others] = [...selectedNodes, ...selectedEdges];
-  if (only === undefined || others.length > 0) {
+  // With a tool that places an item, the text isn't meant for the selection.
+  if (only === undefined || others.length > 0 || typeof tool !== "string") {
     uiStore(tools.session).get(openQuickAddSlice)?.(text);
     return;
   }
