@@ -4,6 +4,7 @@ import { catalog, kindTitle } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { expandSelection } from "#src/core/design/fragment.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -35,7 +36,8 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
   const isOneKind = selectedNodes.length > 1 && selectedNodes.every((node) => node.kind === first?.kind);
   const kind = isOneKind && first !== undefined ? catalog.get(first.kind) : undefined;
   const counts = formatSelectionCounts(selectedNodes.length, edges.size, nodes.size - selectedNodes.length);
-  const totals = useSession(({ report }) => summarizeTotals(report, nodes));
+  const contents = expandSelection(design, nodes);
+  const totals = useSession(({ report }) => summarizeTotals(report, contents));
   return (
     <InspectorFrame
       title={counts.length === 1 ? counts.join("") : `${nodes.size + edges.size} items`}
@@ -78,7 +80,7 @@ function summarizeTotals(report: AnalysisReport | null, ids: ReadonlySet<string>
   const costs = rows.flatMap(({ monthlyCost }) => monthlyCost ?? []);
   return [
     loads.length === 0 ? "" : `Max utilization ${formatUtilization(Math.max(...loads))}.`,
-    costs.length === 0 ? "" : `Total cost ${formatMoney(sum(costs))}/month.`,
+    costs.length === 0 ? "" : `The components cost ${formatMoney(sum(costs))}/month.`,
   ].join(" ");
 }
 
