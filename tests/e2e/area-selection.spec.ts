@@ -4,7 +4,7 @@ import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxOf, componentNodes, drag, settledBoxOf } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
-import { componentNode, dropFile, openHome, openTemplate } from "./support/editor.ts";
+import { componentNode, dropFile, openHome, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" }, viewport: { width: 1600, height: 1000 } });
@@ -81,6 +81,17 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
     await page.mouse.click(onSecond.x, onSecond.y);
     await expect(page.getByRole("button", { name: /^Undo: Reverse Users/ })).toBeVisible();
     await expect(componentNode(page, "Users")).toHaveAccessibleName(/^Users, client/);
+  });
+
+  await test.step("typing with the note tool doesn't rename the selection", async () => {
+    await componentNode(page, "Amazon SES").click();
+    await runCommand(page, "Add note");
+    await page.keyboard.type("ok");
+    await expect(page.locator(":focus")).toHaveValue("ok");
+    await expect(page.locator(".react-flow :focus")).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await runCommand(page, "Select tool");
+    await expect(componentNode(page, "Amazon SES")).toBeVisible();
   });
 
   await test.step("Alt drags a copy of a selected subnet by one of its cards", async () => {

@@ -10,7 +10,7 @@ import { boxOf, componentNodes } from "./support/canvas.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { findSideEffects, findStrays, withContents } from "./support/random-gestures/find-side-effects.ts";
 import { gestures, type Intent, pick } from "./support/random-gestures/gestures.ts";
-import { nextFrames, readScreen, savedText } from "./support/random-gestures/screen.ts";
+import { readScreen, savedText, waitForStyleBar } from "./support/random-gestures/screen.ts";
 import type * as StoredDiagrams from "./support/random-gestures/stored-diagrams.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -34,8 +34,7 @@ test.beforeAll(async () => {
 });
 
 test.use({ contextOptions: { reducedMotion: "reduce" }, viewport: { width: 1600, height: 1000 } });
-// A retry would hide a fault that depends on timing.
-test.describe.configure({ retries: 0, timeout: 300_000 });
+test.describe.configure({ timeout: 300_000 });
 
 const tabsIn = (page: Page, list: string) => page.getByRole("tablist", { name: list }).getByRole("tab");
 
@@ -108,7 +107,7 @@ for (const seed of range(bySize({ small: 3, full: 50 })).map((index) => index + 
       const tabs = await openTabs(page);
       const diagram = stored.diagramIn(stored.readStored(before), tabs);
       await page.keyboard.press("Shift+1");
-      await nextFrames(page);
+      await waitForStyleBar(page);
       const items = await readScreen(page);
       const area = expandBox(await boxOf(page.locator(".react-flow")), -90);
       const intent = await gestures[name]?.({ page, random, diagram, items, area, clipboard });

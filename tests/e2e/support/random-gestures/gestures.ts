@@ -5,7 +5,16 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { Random } from "#src/core/util/random.ts";
 import { boxOf } from "../canvas.ts";
 import { expect } from "../test.ts";
-import { dragTo, hover, hoverItem, pointsIn, readScreen, type ScreenItem, selectedIds } from "./screen.ts";
+import {
+  dragTo,
+  hover,
+  hoverItem,
+  pointsIn,
+  readScreen,
+  type ScreenItem,
+  selectedIds,
+  waitForStyleBar,
+} from "./screen.ts";
 import type { Diagram } from "./stored-diagrams.ts";
 
 export interface Stage {
@@ -104,6 +113,7 @@ const drag: Gesture = async (stage) => {
 
 /** Drags one of the matching handles of the selected item. */
 async function dragHandle({ page, random }: Stage, selector: string, to: (from: Position) => Position) {
+  await waitForStyleBar(page);
   const handle = pick(random, await page.locator(selector).all());
   if (handle === undefined) return false;
   const from = centerOf(await boxOf(handle));

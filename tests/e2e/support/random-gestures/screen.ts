@@ -14,7 +14,7 @@ export interface ScreenItem {
 
 const itemSelector = ".react-flow__node, .react-flow__edge";
 
-export async function nextFrames(page: Page): Promise<void> {
+async function nextFrames(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
@@ -32,6 +32,11 @@ export async function readScreen(page: Page): Promise<readonly ScreenItem[]> {
 }
 
 export const selectedIds = (items: readonly ScreenItem[]) => items.flatMap((item) => (item.isSelected ? item.id : []));
+
+/** The style bar appears a moment after the selection or the viewport stops moving, and can cover the next target. */
+export async function waitForStyleBar(page: Page): Promise<void> {
+  if (selectedIds(await readScreen(page)).length > 0) await page.locator("[data-region=style]").waitFor();
+}
 
 /** Returns the design file in IndexedDB, once it has every edit. */
 export async function savedText(page: Page): Promise<string> {
