@@ -71,7 +71,7 @@ export function usedImageIds(design: Design): readonly string[] {
 }
 
 /** Returns the IDs of the images that the records which a proposal adds or changes show. */
-export function proposedImageIds({ change: { nodes, annotations, views } }: Proposal): readonly string[] {
+function proposedImageIds({ change: { nodes, annotations, views } }: Proposal): readonly string[] {
   const records = [
     ...[...(nodes?.records ?? []), ...(annotations?.records ?? [])].flatMap(({ after }) => after ?? []),
     ...(views?.records ?? []).flatMap(({ after }) => after?.annotations ?? []),

@@ -4,7 +4,6 @@ import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/desig
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { readRemovedItems } from "#src/core/design/removed/read-removed-items.ts";
 import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
-import { withImagesAsRefs } from "#src/core/design/removed/removed-proposals.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
@@ -55,8 +54,8 @@ export function serializeEditingState({ steps, drafts, removedItems = noRemovedI
 /** Removed items have their own size limit. */
 const serializeRemovedItems = memoize((removed: RemovedItems): string => {
   if (removed === noRemovedItems) return "";
-  const proposals = removed.proposals?.map(withImagesAsRefs);
-  return `,"removed":${JSON.stringify({ ...removed, proposals })}`;
+  const images = removed.images?.map(toImageRef);
+  return `,"removed":${JSON.stringify({ ...removed, images })}`;
 });
 
 const serializeStep = memoize((step: UndoStep): string => {
@@ -80,12 +79,11 @@ function withImageRefs(change: Change): Change {
   return { ...change, images: { ...change.images, records } };
 }
 
-/** Returns the data of the images that the undo and redo steps add or remove, and that removed proposals show. */
+/** Returns the data of the images that the undo and redo steps add or remove, and that removed items show. */
 export function collectEditingImages({ steps, removedItems }: EditingState): ImageDataByRef {
   const records = [...steps.done, ...steps.undone].flatMap(({ change }) => change.images?.records ?? []);
   const inSteps = records.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
-  const inProposals = (removedItems?.proposals ?? []).flatMap(({ images }) => images);
-  return imageDataByRef([...inSteps, ...inProposals]);
+  return imageDataByRef([...inSteps, ...(removedItems?.images ?? [])]);
 }
 
 function serializeSelection(selection: Selection | undefined): readonly unknown[] {

@@ -3,7 +3,7 @@ import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { storeFit } from "#src/analysis/inference/owner-kinds.ts";
 import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Annotation, Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { seededRandom } from "#src/core/util/random.ts";
@@ -34,12 +34,29 @@ function decorate(design: Design): Design {
   const stores = [...design.nodes.values()].filter((node) => storeFit(node) === "usual");
   const entities = [...design.entities.values(), ...stores.map(({ id }) => ({ id: `e-${id}`, store: id }))];
   const members = cards.slice(0, 5);
+  // Some components share an image.
+  const icons = range(4).map((index) => testPng(`icon-${index}`, 20 + index));
+  const iconOf = (id: string): string => `icon-${[...design.nodes.keys()].indexOf(id) % icons.length}`;
+  const photo = (id: string, image: string, pinnedTo = ""): Annotation => ({
+    id,
+    type: "image",
+    image,
+    pinnedTo,
+    position: { x: 8, y: 200 },
+    size: { width: 40, height: 30 },
+  });
   return {
     ...design,
-    nodes: mapValues(design.nodes, (node) => ({ ...node, highlight: "teal", description: `About ${node.id}` })),
+    nodes: mapValues(design.nodes, (node) => ({
+      ...node,
+      highlight: "teal",
+      description: `About ${node.id}`,
+      image: iconOf(node.id),
+    })),
+    images: indexById([...icons.slice(0, design.nodes.size), testPng("pinned", 30), testPng("in-view", 31)]),
     edges: mapValues(design.edges, (edge) => ({ ...edge, color: "red" })),
     journeys: mapValues(design.journeys, (journey) => ({ ...journey, measurements })),
-    annotations: indexById(cards.map(note)),
+    annotations: indexById<Annotation>([...cards.map(note), photo("photo", "pinned", cards.at(-1))]),
     entities: indexById(entities.map((entity) => ({ ...entity, key: "id" }))),
     endpoints: indexById(cards.map((id) => ({ id: `api-${id}`, method: "GET" as const, path: "/", servedBy: id }))),
     scenarios: indexById([
@@ -56,19 +73,20 @@ function decorate(design: Design): Design {
         name: "Front",
         members,
         nodes: members.map((id, index) => ({ id, position: { x: 300 * index, y: 7 } })),
-        annotations: members.map((id) => ({ ...note(id), id: `v-${id}` })),
+        annotations: [...members.map((id) => ({ ...note(id), id: `v-${id}` })), photo("v-photo", "in-view", cards[0])],
       },
     ]),
   };
 }
 
-/** The order of a view's layout entries has no effect. */
+/** The order of a view's layout entries, or of the images, has no effect. */
 function withSortedLayouts(design: Design): Design {
   const views = mapValues(design.views, (view) => ({
     ...view,
     nodes: (view.nodes ?? []).toSorted((first, second) => first.id.localeCompare(second.id)),
   }));
-  return { ...design, views };
+  const images = [...design.images.values()].sort((first, second) => first.id.localeCompare(second.id));
+  return { ...design, views, images: indexById(images) };
 }
 
 /** A text in between has a second connection with the same ends, and the returning line restores that one. */

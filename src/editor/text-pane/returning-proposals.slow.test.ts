@@ -164,10 +164,7 @@ describe("removed proposals", () => {
   });
 
   it("forget the oldest at the size limit", () => {
-    const removed = ["new", "middle", "old"].map((id) => ({
-      proposal: { id, name: id, note: "x".repeat(1000), change: {} },
-      images: [],
-    }));
+    const removed = ["new", "middle", "old"].map((id) => ({ id, name: id, note: "x".repeat(1000), change: {} }));
     expect(keepFitting(removed, 2500)).toEqual(removed.slice(0, 2));
   });
 });

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
+import { restoreImages } from "#src/core/design/removed/removed-images.ts";
 import { type ItemRef, noRemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { definedFields, getOrCreate, idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { checkTextSize } from "../text-syntax/check-text-size.ts";
@@ -38,6 +39,11 @@ export function showText(design: Design): TextView {
 
 /** Applies the difference between a design's text and `typed`. What can't be applied is in the view's problems. */
 export function editText(base: Design, typed: string, options: TextEditOptions = {}): TextEdit {
+  const { design, view } = editRecords(base, typed, options);
+  return { design: restoreImages(base, design, options.removed ?? noRemovedItems), view };
+}
+
+function editRecords(base: Design, typed: string, options: TextEditOptions): TextEdit {
   const tooLarge = checkTextSize(typed, true);
   if (tooLarge !== null) return refusal(base, typed, formatTextError(tooLarge), tooLarge.at.from);
   const blocks = findProposalBlocks(typed);

@@ -4,7 +4,15 @@ import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
 import { filterKeys, keyBy } from "#src/core/util/collections.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 
-const detailKeys = [...Object.keys(boxStyleFields), "highlight", "icon", "description", "reason", "measurements"];
+const detailKeys = [
+  ...Object.keys(boxStyleFields),
+  "highlight",
+  "icon",
+  "image",
+  "description",
+  "reason",
+  "measurements",
+];
 
 /**
  * If two Git branches have different names on one line, each switch reads as a rename. This gives a name that returns

@@ -1,6 +1,6 @@
 import { type Change, diffDesigns, type TableChange } from "#src/core/design/change.ts";
-import { mapRecords } from "#src/core/design/commands/command-result.ts";
-import type { Design, Table } from "#src/core/design/document.ts";
+import { mapRecords, withField } from "#src/core/design/commands/command-result.ts";
+import type { Design, DesignNode, Table } from "#src/core/design/document.ts";
 import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
 import { sameMembers } from "#src/core/util/collections.ts";
 import { findDifferences } from "./compare-text.ts";
@@ -25,6 +25,9 @@ export function rewindSideEffects(base: Design, edited: Design, isLineEdit: bool
   const nodes = startFrom(base.nodes);
   const edges = startFrom(base.edges);
   const journeys = startFrom(base.journeys);
+  // An image's ID in an earlier edit can belong to another image by now.
+  const withEditedImage = (node: DesignNode, id: string): DesignNode =>
+    withField(node, "image", edited.nodes.get(id)?.image);
   const candidates: Design[] = [];
   for (const edit of edits) {
     revert(nodes, edit.nodes);
@@ -34,7 +37,7 @@ export function rewindSideEffects(base: Design, edited: Design, isLineEdit: bool
     if (!hasSameIds(journeys, edited.journeys) || !changesStructure(edit)) continue;
     candidates.push({
       ...edited,
-      nodes: inOrderOf(edited.nodes, nodes),
+      nodes: mapRecords(inOrderOf(edited.nodes, nodes), withEditedImage),
       edges: inOrderOf(edited.edges, edges),
       journeys: inOrderOf(edited.journeys, journeys),
     });

@@ -13,7 +13,8 @@ const removedItemsSchema = v.object({
   items: v.array(itemRefSchema),
   restoration: changeSchema,
   renamed: v.exactOptional(v.array(nodeSchema)),
-  proposals: v.exactOptional(v.array(v.object({ proposal: proposalSchema, images: v.array(imageSchema) }))),
+  proposals: v.exactOptional(v.array(proposalSchema)),
+  images: v.exactOptional(v.array(imageSchema)),
 });
 
 /** Returns null if a stored value is missing or damaged. */

@@ -2,9 +2,10 @@ import { applyChange, type Change, type RecordChange, type TableChange } from ".
 import { without } from "../commands/command-result.ts";
 import { removeItems, withoutDependents } from "../commands/remove-items.ts";
 import type { Design, DesignNode, Table } from "../document.ts";
+import type { DesignImage } from "../image-header.ts";
 import { mergeChangedFields } from "../merge-changed-fields.ts";
+import type { Proposal } from "../proposals/proposal.ts";
 import { forEachTable } from "../queries.ts";
-import type { RemovedProposal } from "./removed-proposals.ts";
 
 /** The records that a line of text can name. */
 export const itemTables = ["nodes", "edges", "journeys", "views"] as const;
@@ -30,7 +31,9 @@ export interface RemovedItems {
   /** Components as they were before a text edit renamed them, latest first. */
   readonly renamed?: readonly DesignNode[];
   /** The latest removal comes first, and each has its own name. */
-  readonly proposals?: readonly RemovedProposal[];
+  readonly proposals?: readonly Proposal[];
+  /** The images that those records show and the design no longer has, latest first. */
+  readonly images?: readonly DesignImage[];
 }
 
 export const noRemovedItems: RemovedItems = { items: [], restoration: {} };
@@ -58,7 +61,7 @@ function keepLaterEdits<Item extends object>(
   return { ...change, records };
 }
 
-/** Removes items, and the references to them. Images stay, because they're too large to remember. */
+/** Removes items, and the references to them. Images stay, because `trackRemovedImages` handles them. */
 export function withoutItems(design: Design, items: readonly ItemRef[]): Design {
   if (items.length === 0) return design;
   const idsIn = (name: ItemTable): readonly string[] =>

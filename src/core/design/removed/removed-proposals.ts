@@ -1,29 +1,13 @@
-import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Change, RecordChange } from "../change.ts";
-import type { Design } from "../document.ts";
-import { toImageRef } from "../file/image-refs.ts";
-import type { DesignImage } from "../image-header.ts";
-import { checkTotalImageLimits, proposedImageIds } from "../images.ts";
 import { isAcceptanceOf } from "../proposals/acceptance.ts";
 import { isSameProposalName, type Proposal } from "../proposals/proposal.ts";
-
-/** A proposal that left a design. Nothing refers to a proposal, so it needs no diff to return. */
-export interface RemovedProposal {
-  readonly proposal: Proposal;
-  /** The images that it shows, which the design drops with their last use. */
-  readonly images: readonly DesignImage[];
-}
 
 /**
  * Remembers the proposals that a change removes, latest first, and forgets those whose name is in use again. An accepted
  * proposal isn't removed: it lives on as the current design.
  */
-export function trackRemovedProposals(
-  earlier: readonly RemovedProposal[],
-  before: Design,
-  change: Change,
-): readonly RemovedProposal[] {
+export function trackRemovedProposals(earlier: readonly Proposal[], change: Change): readonly Proposal[] {
   if (change.proposals === undefined) return earlier;
   const { records } = change.proposals;
   const newDecisions = (change.decisions?.records ?? []).flatMap((record) =>
@@ -31,11 +15,9 @@ export function trackRemovedProposals(
   );
   const leaving = records
     .flatMap((record) => leavingProposal(record) ?? [])
-    .filter((proposal) => !newDecisions.some((decision) => isAcceptanceOf(decision, proposal)))
-    .map((proposal) => ({ proposal, images: lookUpAll(before.images, unique(proposedImageIds(proposal))) }));
+    .filter((proposal) => !newDecisions.some((decision) => isAcceptanceOf(decision, proposal)));
   const usedNames = records.flatMap(({ after }) => after?.name ?? []);
-  const isUnused = ({ proposal }: RemovedProposal): boolean =>
-    !usedNames.some((name) => isSameProposalName(name, proposal.name));
+  const isUnused = (proposal: Proposal): boolean => !usedNames.some((name) => isSameProposalName(name, proposal.name));
   if (leaving.length === 0 && earlier.every(isUnused)) return earlier;
   return [...leaving, ...earlier].filter(isUnused);
 }
@@ -47,20 +29,14 @@ function leavingProposal({ before, after }: RecordChange<Proposal>): Proposal | 
   return isReplaced ? before : undefined;
 }
 
-/** Returns the form to save, in which each image is a reference to data that's stored separately. */
-export function withImagesAsRefs({ proposal, images }: RemovedProposal): RemovedProposal {
-  return { proposal, images: images.map(toImageRef) };
-}
-
-/** Keeps the latest proposals that fit in `maxLength` characters of JSON, with at most one design's worth of images. */
-export function keepFitting(removed: readonly RemovedProposal[], maxLength: number): readonly RemovedProposal[] {
-  const kept: RemovedProposal[] = [];
+/** Keeps the latest proposals that fit in `maxLength` characters of JSON. */
+export function keepFitting(removed: readonly Proposal[], maxLength: number): readonly Proposal[] {
+  const kept: Proposal[] = [];
   let length = 0;
-  for (const entry of removed) {
-    const nextLength = length + JSON.stringify(withImagesAsRefs(entry)).length + 1;
-    const images = [...kept, entry].flatMap((each) => each.images);
-    if (nextLength > maxLength || checkTotalImageLimits(images) !== null) continue;
-    kept.push(entry);
+  for (const proposal of removed) {
+    const nextLength = length + JSON.stringify(proposal).length + 1;
+    if (nextLength > maxLength) continue;
+    kept.push(proposal);
     length = nextLength;
   }
   return kept;

@@ -4,6 +4,7 @@ import { type Design, type DesignNode, type TableName, tableNames } from "../doc
 import { nextId } from "../ids.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { findOverlappedCards } from "./overlapped-cards.ts";
+import { trackRemovedImages } from "./removed-images.ts";
 import {
   type ItemRef,
   itemTables,
@@ -38,12 +39,14 @@ export function trackRemovedItems(removed: RemovedItems, edit: TrackedEdit): Rem
   const tracked = trackItems(removed, edit);
   const renamed = trackRenames(removed.renamed, edit.change);
   const earlierProposals = removed.proposals ?? [];
-  const proposals = trackRemovedProposals(earlierProposals, edit.before, edit.change);
-  if (tracked === removed && renamed === removed.renamed && proposals === earlierProposals) return removed;
+  const proposals = trackRemovedProposals(earlierProposals, edit.change);
+  const isUnchanged = tracked === removed && renamed === removed.renamed && proposals === earlierProposals;
+  if (isUnchanged && edit.change.images === undefined) return removed;
   const { items, restoration } = tracked;
   const fitting = proposals.length === 0 ? [] : keepFitting(proposals, spareLength(tracked));
   if (items.length === 0 && renamed === undefined && fitting.length === 0) return noRemovedItems;
-  return { items, restoration, ...definedFields({ renamed, proposals: nonEmpty(fitting) }) };
+  const optional = definedFields({ renamed, proposals: nonEmpty(fitting), images: removed.images });
+  return trackRemovedImages({ items, restoration, ...optional }, edit.change);
 }
 
 /** Proposals get the part of the size limit that the other items leave. */

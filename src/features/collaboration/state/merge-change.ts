@@ -77,7 +77,7 @@ function describeLostEdits(design: Design, change: Change, removed: RemovedItems
 
 /** A decision has only the name that the proposal was accepted under, which the sender might not know. */
 function describeRemoval({ decisions }: Design, edited: Proposal, removed: RemovedItems): string {
-  if (removed.proposals?.some(({ proposal }) => proposal.id === edited.id)) return "deleted";
+  if (removed.proposals?.some(({ id }) => id === edited.id)) return "deleted";
   const isAccepted = [...decisions.values()].some((decision) => isAcceptanceOf(decision, edited));
   return isAccepted ? "accepted" : "accepted or deleted";
 }

@@ -9,7 +9,6 @@ import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import { applyEach, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import type { RemovedProposal } from "#src/core/design/removed/removed-proposals.ts";
 import { ascending, indexById } from "#src/core/util/collections.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import { formatTextError } from "../../text-syntax/plan-text.ts";
@@ -35,8 +34,8 @@ interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal" | "
 export function editProposals(edit: BlockEdit): TextEdit {
   const { base, shownText, typed, current, isLiteral, isProposal, removed } = edit;
   const shown = splitText(shownText).pieces;
-  const removedFor = (piece: Piece): RemovedProposal | undefined =>
-    removed?.proposals?.find(({ proposal }) => hasName(piece, proposal.name));
+  const removedFor = (piece: Piece): Proposal | undefined =>
+    removed?.proposals?.find(({ name }) => hasName(piece, name));
   // A file can change all at once, so there a new name and nothing in common make another proposal.
   const canRename = (old: Piece, piece: Piece): boolean =>
     bodyOf(old) === bodyOf(piece) || (!removedFor(piece) && (!isLiteral || shareStatement(old, piece)));
@@ -130,12 +129,7 @@ function refuseNested({ source }: Piece): Outcome<never> {
 }
 
 /** Applies a block that has a removed proposal's name. Returns null if that proposal can't be restored. */
-function applyReturning(
-  { base, typed }: BlockEdit,
-  stored: Design,
-  piece: Piece,
-  removed: RemovedProposal,
-): Outcome | null {
+function applyReturning({ base, typed }: BlockEdit, stored: Design, piece: Piece, removed: Proposal): Outcome | null {
   // A second block with the name is an error, which `applyPiece` reports.
   if ([...stored.proposals.values()].some(({ name }) => hasName(piece, name))) return null;
   const restored = restoreProposal(base, stored, removed);
