@@ -66,6 +66,17 @@ test("opens the current design and says so if the file no longer has the open pr
   expect(notice?.text).toBe('"Cache" is no longer in shop.txt. This is the current design.');
 });
 
+test("a line in a proposal gets its drawing back after a switch to a branch without it", async () => {
+  const session = openProposal();
+  drawInProposal(session, "Cache");
+  const { nodes, images } = session.getDesign();
+  const branch = await printContent(session.getStored(), true);
+  await changeFile(session, (text) => text.replace(/proposal "Cache".*/s, 'proposal "Cache" { Orders x3 }'));
+  await changeFile(session, () => branch);
+  expect(session.getDesign().nodes.get("hot")).toEqual(nodes.get("hot"));
+  expect(session.getDesign().images).toEqual(images);
+});
+
 test("a proposal gets its drawing back after a switch to a branch without it", async () => {
   const session = openProposal();
   drawInProposal(session, "Cache");

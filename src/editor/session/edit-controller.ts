@@ -78,6 +78,7 @@ export function createEditController(options: EditControllerOptions): EditContro
   let removedAtStepStart = getState().removedItems;
   /** The current design's removed items, while a proposal is open. */
   let removedFromCurrent = noRemovedItems;
+  let removedFromCurrentAtStepStart = noRemovedItems;
   let fieldEditCount = 0;
   /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
   let fieldEdit: {
@@ -259,13 +260,16 @@ export function createEditController(options: EditControllerOptions): EditContro
     // Only the whole step counts, so a half-typed name isn't remembered.
     const stepEdit = stepStart === null ? difference : diffDesigns(stepStart, design);
     const step = { mergeKey, atMs, ...(proposalId !== null && { proposedEdit: stepEdit }) };
+    let stepChange = storedChange;
     if (previousStep === null) {
       removedAtStepStart = getState().removedItems;
+      removedFromCurrentAtStepStart = removedFromCurrent;
       history.push({ ...step, label, change: storedChange, selectionBefore: selection() });
     } else {
-      const merged = proposalId === null ? stepEdit : storedChangeSince(previousStep, next.stored);
-      mergeStep({ ...previousStep, ...step, change: merged });
+      stepChange = proposalId === null ? stepEdit : storedChangeSince(previousStep, next.stored);
+      mergeStep({ ...previousStep, ...step, change: stepChange });
     }
+    if (proposalId !== null) removedFromCurrent = trackRemoved(removedFromCurrentAtStepStart, stored, stepChange);
     const removedItems = trackRemoved(removedAtStepStart, stepStart ?? before, stepEdit, !isInferred);
     show(next, difference, selection(), savedState("user", removedItems));
     onChange(storedChange, "user", false);

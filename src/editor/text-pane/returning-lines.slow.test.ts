@@ -12,7 +12,7 @@ import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { testPng } from "#tests/support/design/sample-images.ts";
-import { drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
+import { drawEachInProposal, drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
 import { openTextDocument } from "#tests/support/editor/text-document.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -184,6 +184,45 @@ test.each(cases)("proposals of $id that leave return whole, unless they were acc
     );
     expect(problems.filter(({ text }) => text.startsWith("Restored"))).toEqual([]);
     expect(document.design().proposals.has(accepted)).toBe(true);
+    await document.close();
+  }
+});
+
+const blockLines = [
+  "+ ant farm (service)",
+  "ant farm (service) -> bee hive (service)",
+  "bee hive (service) -> cat flap (cache)",
+  "ant farm (service) -> cat flap (cache)",
+  "+ dog house (service)",
+];
+
+test.each(cases)("lines that leave a proposal of $id return with their drawing", async ({ id, open }) => {
+  const design = decorate(withLayout(await open()));
+  for (const seed of range(bySize({ small: 2, full: 4 }))) {
+    const random = seededRandom(seed * 100 + id.length);
+    const document = openTextDocument(design, { isLiteral: seed % 2 === 0 });
+    const current = showText(document.design()).text;
+    const setLines = (lines: readonly string[]): void => {
+      document.setText([current, 'proposal "Zoo" {', 'note "Why"', ...lines, "}"].join("\n"));
+    };
+    setLines(blockLines);
+    drawEachInProposal(document.session(), "Zoo", testPng("img-zoo"));
+    const original = document.design();
+
+    for (const _ of range(4)) {
+      const lines = blockLines.filter(() => random.below(2) === 0);
+      if (random.below(5) === 0) document.setText(current);
+      else setLines(lines);
+      if (random.below(3) === 0) await document.reload();
+      const stored = document.design();
+      const exported = printOutgoingDesign(stored, currentWording(stored));
+      if (!lines.join().includes("dog")) expect(exported).not.toContain("About dog");
+      if (lines.length === 0) expect(exported).not.toContain(testPng().data);
+    }
+
+    setLines(blockLines);
+    const { proposals, images } = document.design();
+    expect({ proposals, images }, `seed ${seed}`).toEqual({ proposals: original.proposals, images: original.images });
     await document.close();
   }
 });

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
-import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import { acceptProposal, removeProposal, renameProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { addImage } from "#src/core/design/commands/annotation-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -14,7 +14,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { parseEditingState } from "#src/editor/session/editing-state.ts";
 import { editText } from "#src/io/live-text/live-text.ts";
 import { testPng } from "#tests/support/design/sample-images.ts";
-import { drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
+import { drawEachInProposal, drawInProposal } from "#tests/support/editor/draw-in-proposal.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { openTextDocument } from "#tests/support/editor/text-document.ts";
 import { openText } from "#tests/support/editor/text-sync.ts";
@@ -124,6 +124,60 @@ describe("a proposal that returns", () => {
     const document = openDrawn(true);
     document.setText(`${current}\nproposal "Faster" { api -> redis; api x3 }`);
     expect(proposed(document.design(), "Faster").nodes.get("redis")?.icon).toBe("none");
+  });
+});
+
+describe.each([false, true])("a line that returns to its block (watched file: %s)", (isLiteral) => {
+  const withLines = (...lines: readonly string[]): string =>
+    [current, 'proposal "Cache" {', "api x3", ...lines, "}"].join("\n");
+
+  function openWithLine(line = "api -> redis") {
+    const document = openTextDocument(shop, { isLiteral });
+    document.setText(withLines(line));
+    drawEachInProposal(document.session(), "Cache", testPng("img"));
+    return document;
+  }
+
+  it.each(["api -> redis", "hot { redis }; api -> redis"])("gets everything back after a reload: %s", async (line) => {
+    const document = openWithLine(line);
+    const original = document.design();
+    document.setText(withLines());
+    expect(printDesignFile(document.design())).not.toMatch(/About|"images"/);
+    await document.reload();
+    const { problems } = document.setText(withLines(line));
+    expect(diffDesigns(proposed(original, "Cache"), proposed(document.design(), "Cache"))).toEqual({});
+    expect(problems).toMatchObject([{ text: "Restored with its earlier position and details.", isNote: true }]);
+    expect(document.session().getState().removedItems.proposals).toBeUndefined();
+  });
+
+  it("gets its drawing back after it was deleted on the canvas, and the proposal was renamed", () => {
+    const document = openWithLine();
+    const session = document.session();
+    session.openProposal("cache");
+    session.run("Delete", removeItems, { ids: ["redis"] });
+    session.openProposal(null);
+    session.runOnStored("Rename", renameProposal, { id: "cache", name: "Faster" });
+    document.setText(withLines("api -> redis").replace("Cache", "Faster"));
+    expect(proposed(document.design(), "Faster").nodes.get("redis")?.description).toBe("About redis");
+  });
+
+  it("moves a card that took its place", () => {
+    const document = openWithLine();
+    const positionOf = (id: string) => proposed(document.design(), "Cache").nodes.get(id)?.position;
+    const position = positionOf("redis");
+    document.setText(withLines("api -> mail"));
+    drawInProposal(document.session(), "Cache");
+    expect(positionOf("mail")).toEqual(position);
+    document.setText(withLines("api -> mail", "api -> redis"));
+    expect(positionOf("redis")).toEqual(position);
+    expect(positionOf("mail")).not.toEqual(position);
+  });
+
+  it("gives nothing to the same line in another block", () => {
+    const document = openWithLine();
+    document.setText(`${withLines()}\nproposal "Other" { api x2 }`);
+    document.setText(`${withLines()}\nproposal "Other" { api -> redis }`);
+    expect(proposed(document.design(), "Other").nodes.get("redis")).not.toHaveProperty("description");
   });
 });
 

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { findProposal, saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
-import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
+import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
@@ -27,5 +27,34 @@ export function drawInProposal(session: Session, name: string, image: DesignImag
     annotations: indexById(annotations),
     images: new Map(design.images).set(image.id, image),
   };
+  expect(session.runOnStored("Draw", saveProposal, { ...proposal, proposed })).toBeNull();
+}
+
+/** Gives each item that a proposal adds its own position and details, and pins a note to each component. */
+export function drawEachInProposal(session: Session, name: string, image: DesignImage): void {
+  const stored = session.getStored();
+  const proposal = required(valueOrNull(findProposal(stored, name)), name);
+  const { design } = applyProposal(stored, proposal);
+  const nodes = new Map(design.nodes);
+  const annotations = new Map(design.annotations);
+  const added = [...nodes.values()].filter(({ id }) => !stored.nodes.has(id));
+  for (const [index, node] of added.entries()) {
+    const { id } = node;
+    const position = node.parent ? { x: 40, y: 60 } : { x: -2000, y: 77 + 500 * index };
+    nodes.set(id, { ...node, position, image: image.id, highlight: "teal", description: `About ${id}` });
+    annotations.set(`pin-${id}`, {
+      id: `pin-${id}`,
+      type: "note",
+      pinnedTo: id,
+      position: { x: 8, y: 90 },
+      text: "Pin",
+    });
+  }
+  const edges = mapValues(
+    design.edges,
+    (edge): DesignEdge => (stored.edges.has(edge.id) ? edge : { ...edge, color: "red" }),
+  );
+  const images = new Map(design.images).set(image.id, image);
+  const proposed: Design = { ...design, nodes, edges, annotations, images };
   expect(session.runOnStored("Draw", saveProposal, { ...proposal, proposed })).toBeNull();
 }

@@ -44,7 +44,7 @@ export function restoreImages(base: Design, edited: Design, { images = [] }: Rem
   const removedById = keyBy(loaded, contentIdOf);
   const usedIds = unique(usedImageIds(edited));
   let design = removeUnusedImages(base, edited);
-  // One part of an edit can drop an image that another part shows.
+  // A removed line can take an image that a proposal still shows.
   const droppedIds = usedIds.filter((id) => !design.images.has(id));
   for (const image of lookUpAll(base.images, droppedIds))
     design = { ...design, images: new Map(design.images).set(image.id, image) };

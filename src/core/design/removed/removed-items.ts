@@ -30,7 +30,7 @@ export interface RemovedItems {
   readonly restoration: Change;
   /** Components as they were before a text edit renamed them, latest first. */
   readonly renamed?: readonly DesignNode[];
-  /** The latest removal comes first, and each has its own name. */
+  /** Proposals as they were before they, or one of their items, left. The latest comes first. */
   readonly proposals?: readonly Proposal[];
   /** The images that those records show and the design no longer has, latest first. */
   readonly images?: readonly DesignImage[];

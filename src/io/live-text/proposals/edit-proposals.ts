@@ -1,4 +1,4 @@
-import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import {
   newProposalId,
   removeProposal,
@@ -16,7 +16,7 @@ import { type Applied, applyBlock, failAt, headerOf, type Outcome } from "../../
 import { exactKeyword } from "../../text-syntax/proposals/parse-block.ts";
 import { restoredNote } from "../restore-items.ts";
 import type { TextEdit, TextEditOptions } from "../text-view.ts";
-import { keepDrawing } from "./keep-drawing.ts";
+import { restoreLines } from "./restore-lines.ts";
 import { restoreProposal } from "./restore-proposal.ts";
 import { hasName, updatePiece } from "./show-proposals.ts";
 import { blockOf, joinText, joinView, type Piece, type SplitText, splitText, withRest } from "./split-text.ts";
@@ -34,14 +34,14 @@ interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal" | "
 export function editProposals(edit: BlockEdit): TextEdit {
   const { base, shownText, typed, current, isLiteral, isProposal, removed } = edit;
   const shown = splitText(shownText).pieces;
+  const proposalOf = (piece: Piece | undefined): Proposal | undefined =>
+    piece && [...base.proposals.values()].find(({ name }) => hasName(piece, name));
   const removedFor = (piece: Piece): Proposal | undefined =>
-    removed?.proposals?.find(({ name }) => hasName(piece, name));
+    proposalOf(piece) ? undefined : removed?.proposals?.find(({ name }) => hasName(piece, name));
   // A file can change all at once, so there a new name and nothing in common make another proposal.
   const canRename = (old: Piece, piece: Piece): boolean =>
     bodyOf(old) === bodyOf(piece) || (!removedFor(piece) && (!isLiteral || shareStatement(old, piece)));
   const earlier = pairWithShown(typed.pieces, shown, canRename);
-  const proposalOf = (piece: Piece | undefined): Proposal | undefined =>
-    piece && [...base.proposals.values()].find(({ name }) => hasName(piece, name));
   const deleted = shown.filter((piece) => !earlier.includes(piece)).flatMap((piece) => proposalOf(piece) ?? []);
   const edited: Design = { ...current.design, proposals: base.proposals };
   let design = valueOrNull(applyEach(edited, deleted, removeProposal)) ?? edited;
@@ -59,7 +59,7 @@ export function editProposals(edit: BlockEdit): TextEdit {
     }
     const returning = proposal ? undefined : removedFor(piece);
     const returned = returning && applyReturning(edit, design, piece, returning);
-    const applied = isProposal ? refuseNested(piece) : (returned ?? applyPiece(design, piece, proposal, old));
+    const applied = isProposal ? refuseNested(piece) : (returned ?? applyPiece(edit, design, piece, proposal, old));
     if (applied.ok) {
       design = applied.value.design;
       storedPieces.push(piece);
@@ -129,22 +129,26 @@ function refuseNested({ source }: Piece): Outcome<never> {
 }
 
 /** Applies a block that has a removed proposal's name. Returns null if that proposal can't be restored. */
-function applyReturning({ base, typed }: BlockEdit, stored: Design, piece: Piece, removed: Proposal): Outcome | null {
+function applyReturning(edit: BlockEdit, stored: Design, piece: Piece, removed: Proposal): Outcome | null {
   // A second block with the name is an error, which `applyPiece` reports.
   if ([...stored.proposals.values()].some(({ name }) => hasName(piece, name))) return null;
-  const restored = restoreProposal(base, stored, removed);
+  const restored = restoreProposal(edit.base, stored, removed);
   if (restored === null) return null;
   const { proposal } = restored;
-  const design = inTextOrder(restored.design, typed.pieces);
+  const design = inTextOrder(restored.design, edit.typed.pieces);
   const updated = updatePiece(design, proposal, piece);
   // Reading the block again would lose the changes that no text shows, such as a moved note of the current design.
   const isUnchanged = updated.source === piece.source;
   const applied = isUnchanged
     ? succeed({ design, warnings: updated.problems ?? [] })
-    : applyPiece(design, piece, proposal, undefined);
+    : applyPiece(edit, design, piece, proposal, undefined);
   if (!applied.ok) return applied;
-  const note = { at: headerOf(blockOf(piece.source)), text: restoredNote, isNote: true };
-  return succeed({ ...applied.value, warnings: [...applied.value.warnings, note] });
+  return succeed({ ...applied.value, warnings: withRestoredNote(applied.value.warnings, piece) });
+}
+
+function withRestoredNote(warnings: Applied["warnings"], { source }: Piece): Applied["warnings"] {
+  const note = { at: headerOf(blockOf(source)), text: restoredNote, isNote: true };
+  return [...warnings.filter(({ text }) => text !== restoredNote), note];
 }
 
 /** Puts the tab of a proposal that returns where its block is. */
@@ -153,7 +157,13 @@ function inTextOrder(stored: Design, typed: readonly Piece[]): Design {
   return { ...stored, proposals: indexById([...stored.proposals.values()].sort(ascending(indexOf))) };
 }
 
-function applyPiece(stored: Design, piece: Piece, proposal: Proposal | undefined, old: Piece | undefined): Outcome {
+function applyPiece(
+  { removed }: BlockEdit,
+  stored: Design,
+  piece: Piece,
+  proposal: Proposal | undefined,
+  old: Piece | undefined,
+): Outcome {
   const block = blockOf(piece.source);
   const toOutcome = (saved: ReturnType<typeof saveProposal>, warnings: Applied["warnings"] = []): Outcome =>
     saved.ok ? succeed({ design: saved.value, warnings }) : failAt(headerOf(block), saved.problem);
@@ -164,7 +174,11 @@ function applyPiece(stored: Design, piece: Piece, proposal: Proposal | undefined
   const applied = applyBlock(current, block);
   if (!applied.ok) return applied;
   const { design, note, warnings } = applied.value;
-  const proposed = proposal ? keepDrawing(current, applyProposal(stored, proposal).design, design) : design;
+  const restored = proposal && restoreLines(stored, proposal, design, removed?.proposals ?? []);
+  const proposed = restored?.design ?? design;
   const id = proposal?.id ?? newProposalId(stored, name);
-  return toOutcome(saveProposal(stored, { id, name, note, proposed }), warnings);
+  return toOutcome(
+    saveProposal(stored, { id, name, note, proposed }),
+    restored?.returned.length ? withRestoredNote(warnings, piece) : warnings,
+  );
 }

@@ -1,12 +1,12 @@
-import { applyEach } from "#src/core/design/commands/command-result.ts";
-import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
-import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
-import { connectionName, recordName } from "#src/core/design/names.ts";
+import type { Design, DesignEdge, DesignNode, Journey, Table } from "#src/core/design/document.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { keyBy, mapValues } from "#src/core/util/collections.ts";
-import { valueOrNull } from "#src/core/util/result.ts";
+import { type ItemRef, withoutItems } from "#src/core/design/removed/removed-items.ts";
+import { replaceIds } from "#src/core/design/removed/replace-ids.ts";
+import { groupBy, mapValues } from "#src/core/util/collections.ts";
 import { diagramFacts } from "../../text-syntax/declarations/plan-declarations.ts";
+
+type MatchedItem = DesignNode | DesignEdge | Journey;
 
 /** These aren't declared as facts, but a block does decide them. */
 const typedFields: readonly string[] = ["kind", "name", "source", "target", "rateScale"];
@@ -14,36 +14,26 @@ const placedFields: readonly string[] = ["position", "size"];
 
 /**
  * Gives the design of an edited block what its proposal had and no text shows, such as positions, styles, and notes.
- * @param earlier the proposal's design before the edit
+ * @param earlier the proposal's design before the edit, from `matchTyped`
  */
 export function keepDrawing(current: Design, earlier: Design, typed: Design): Design {
   function withDrawing<Item extends { readonly id: string; readonly parent?: string }>(
     table: "nodes" | "edges",
     tableOf: (design: Design) => Table<Item>,
-    nameOf: (design: Design, item: Item) => string,
   ): Table<Item> {
-    // A new item's ID depends on how it was added.
-    const keyOf = (design: Design, item: Item): string =>
-      current[table].has(item.id) ? item.id : nameOf(design, item);
-    const known = keyBy([...tableOf(earlier).values()], (item) => keyOf(earlier, item));
     return mapValues(tableOf(typed), (item) => {
-      const old = known.get(keyOf(typed, item));
+      const old = tableOf(earlier).get(item.id);
       const skipped = old?.parent === item.parent ? typedFields : [...typedFields, ...placedFields];
       const facts = [...diagramFacts(old ?? {}, table)].filter(([path]) => !skipped.includes(path));
       return { ...item, ...Object.fromEntries(facts) };
     });
   }
-  const remaining = withoutMissing(earlier, typed);
   const withAdded = <Item>(tableOf: (design: Design) => Table<Item>): Table<Item> =>
-    new Map([...tableOf(typed), ...[...tableOf(remaining)].filter(([id]) => !tableOf(current).has(id))]);
+    new Map([...tableOf(typed), ...[...tableOf(earlier)].filter(([id]) => !tableOf(current).has(id))]);
   return clearBrokenLinks({
     ...typed,
-    nodes: withDrawing(
-      "nodes",
-      (each) => each.nodes,
-      (_, node) => recordName(node),
-    ),
-    edges: withDrawing<DesignEdge>("edges", (each) => each.edges, connectionName),
+    nodes: withDrawing("nodes", (each) => each.nodes),
+    edges: withDrawing<DesignEdge>("edges", (each) => each.edges),
     annotations: withAdded((each) => each.annotations),
     scenarios: withAdded((each) => each.scenarios),
     decisions: withAdded((each) => each.decisions),
@@ -53,11 +43,27 @@ export function keepDrawing(current: Design, earlier: Design, typed: Design): De
   });
 }
 
-/** Removes the items that `typed` lacks, so that nothing refers to them. */
-function withoutMissing(earlier: Design, typed: Design): Design {
-  const missing = (table: "nodes" | "edges" | "journeys"): string[] =>
-    [...earlier[table].keys()].filter((id) => !typed[table].has(id));
-  const pruned = applyEach(earlier, missing("journeys"), (design, id) => removeJourney(design, { id }));
-  const ids = [...missing("nodes"), ...missing("edges")];
-  return (pruned.ok && valueOrNull(removeItems(pruned.value, { ids, children: "lift" }))) || typed;
+/** Removes the items that `typed` lacks, and gives the others their IDs in it. */
+export function matchTyped(current: Design, earlier: Design, typed: Design): Design {
+  let design = earlier;
+  for (const table of ["nodes", "edges", "journeys"] as const) {
+    // A new item's ID depends on how it was added.
+    const keyOf = (item: MatchedItem): string =>
+      table === "journeys" || current[table].has(item.id) ? item.id : identityOf(item);
+    const unmatched = groupBy<MatchedItem, string>(typed[table].values(), keyOf);
+    const newIds = new Map<string, string>();
+    const missing: ItemRef[] = [];
+    for (const item of design[table].values()) {
+      const match = unmatched.get(keyOf(item))?.shift();
+      if (match === undefined) missing.push({ table, id: item.id });
+      else if (match.id !== item.id) newIds.set(item.id, match.id);
+    }
+    design = withoutItems(design, missing);
+    if (newIds.size > 0) design = replaceIds(design, table, newIds);
+  }
+  return design;
+}
+
+function identityOf(item: MatchedItem): string {
+  return "target" in item ? `${item.source} ${item.target}` : recordName(item);
 }
