@@ -31,6 +31,8 @@ export function openTextDocument(design: Design, { isLiteral = false } = {}) {
       await session.close();
       const editing = storage.editing && resolveImageRefsInText(storage.editing, storage.editingImages);
       ({ session, storage } = openSession(readDesign(printDesignFile(session.getStored())), undefined, editing));
+      // A session without edits saves nothing, and real storage would still have this.
+      storage.editing = editing;
     },
     close: () => session.close(),
   };
