@@ -6,6 +6,7 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { nextId } from "#src/core/design/ids.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { descending, indexById, sumBy } from "#src/core/util/collections.ts";
@@ -112,7 +113,9 @@ function journeyTraffic(design: Design, id: string): Traffic {
 function directTraffic(design: Design, catalog: Catalog, id: string, journeyCount: number): Traffic {
   const visits = visitsByJourney(design, catalog, id);
   const main = visits.toSorted(descending(({ perSecond }) => perSecond)).slice(0, journeyCount);
-  if (main.length === 0) main.push({ journey: { id: generatorId, source: "" }, perSecond: 1, work: 1 });
+  // A journey's ID becomes a key in a setting, so it must be valid.
+  const generated: Journey = { id: nextId(design, generatorId), source: "" };
+  if (main.length === 0) main.push({ journey: generated, perSecond: 1, work: 1 });
   const total = (list: readonly Visits[]) => sumBy(list, ({ perSecond }) => perSecond);
   const work = Object.fromEntries(main.map((entry) => [entry.journey.id, entry.work]));
   const settings = { mode: "synchronous", condition: "always", networkMs: 0, work };

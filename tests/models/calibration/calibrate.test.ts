@@ -36,6 +36,14 @@ describe("one measurement", () => {
     expect(result.settingsOf("api")["capacityPerSecond"]).toBe(2000);
   });
 
+  test("fits a component that no journey reaches", () => {
+    const result = calibrated(
+      { ...shopFile(), journeys: [] },
+      { target: api, measurements: [{ ratePerSecond: 80, meanMs: 120 }] },
+    );
+    expect(result.worstDifference).toBeLessThan(0.01);
+  });
+
   test("raises a capacity that the rate contradicts, and keeps it as an assumption", () => {
     const result = calibrated(shopFile({}, { capacityPerSecond: 500 }), {
       target: browse,
