@@ -4,7 +4,7 @@ import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxOf, componentNodes, drag, settledBoxOf } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
-import { componentNode, dropFile, openHome, openTemplate, runCommand } from "./support/editor.ts";
+import { componentNode, designName, dropFile, openHome, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" }, viewport: { width: 1600, height: 1000 } });
@@ -107,6 +107,8 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
   });
 
   await test.step("a copied zone pastes into a design that just opened", async () => {
+    // After any click in text, the browser sends a paste to the first field of the next page.
+    await designName(page).click();
     await item(page, "availability-zone").getByText("Availability Zone A", { exact: true }).click();
     await page.keyboard.press("ControlOrMeta+c");
     await page.getByRole("button", { name: "All designs" }).click();

@@ -11,10 +11,8 @@ import { dropFile, openHome } from "./support/editor.ts";
 import { findSideEffects, findStrays, withContents } from "./support/random-gestures/find-side-effects.ts";
 import { gestures, type Intent, pick } from "./support/random-gestures/gestures.ts";
 import { readScreen, savedText, waitForStyleBar } from "./support/random-gestures/screen.ts";
-import type * as StoredDiagrams from "./support/random-gestures/stored-diagrams.ts";
+import type { diagramIn, readStored, Tabs, withViewAndProposal } from "./support/random-gestures/stored-diagrams.ts";
 import { expect, test } from "./support/test.ts";
-
-type Tabs = StoredDiagrams.Tabs;
 
 const designFiles = [
   "../../src/io/templates/three-tier-vpc.plimsoll.json",
@@ -25,7 +23,11 @@ const gestureCount = 30;
 /** Most gestures need a selection, so selecting comes up more often. */
 const gestureNames = [...Object.keys(gestures), "areaSelect", "areaSelect", "drag", "align", "undo", "switchTab"];
 
-let stored: typeof StoredDiagrams;
+let stored: {
+  diagramIn: typeof diagramIn;
+  readStored: typeof readStored;
+  withViewAndProposal: typeof withViewAndProposal;
+};
 
 test.beforeAll(async () => {
   stored = await import(

@@ -68,12 +68,12 @@ export function useAreaSelection({ canvas, session }: CanvasTools): void {
   const startDrag = useCallback<AreaDragListener>(
     (isExtending) => {
       const { selectedNodes, selectedEdges } = session.getState();
-      const keptNodes = isExtending ? selectedNodes : [];
-      const keptEdges = isExtending ? selectedEdges : [];
+      const earlierNodes = isExtending ? selectedNodes : [];
+      const earlierEdges = isExtending ? selectedEdges : [];
       return (area) => {
         const decorations = uiStore(session).get(cardDecorationsSlice);
         const { nodes, edges } = findItemsInArea(canvas.getState(), decorations, area);
-        session.select([...keptNodes, ...nodes], [...keptEdges, ...withMergedEdges(session, [...edges])]);
+        session.select([...earlierNodes, ...nodes], [...earlierEdges, ...withMergedEdges(session, [...edges])]);
       };
     },
     [canvas, session],

@@ -190,7 +190,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         session.select(on.type === "node" ? [on.id] : [], on.type === "edge" ? withMergedEdges(session, [on.id]) : []);
       canvas.setState({ menu: { point: clientPoint(event), on } });
     };
-    // During a press on empty canvas, `useAreaSelection` and `onPaneClick` decide the selection.
+    // While the button is down on empty canvas, `useAreaSelection` and `onPaneClick` decide the selection.
     const isPanePressed = (): boolean => flowStore.getState().userSelectionRect !== null;
     return {
       onNodesChange: (changes: readonly NodeChange<FlowNode>[]) =>

@@ -24,7 +24,7 @@ export function withContents({ shown, boxes }: Diagram, { chosen, effect }: Inte
 }
 
 /** Returns what the user set on an item, apart from where it is. `earlier` decides which fields were guesses. */
-function statedFields(item: DesignNode | Annotation | DesignEdge, earlier: object = item) {
+function userFields(item: DesignNode | Annotation | DesignEdge, earlier: object = item) {
   const { position, size, parent, pinnedTo, ends, guessed, settings, ...rest }: Record<string, unknown> = { ...item };
   const fields = Object.entries(rest).filter(([key]) => !isGuessed(earlier, key));
   return { ...Object.fromEntries(fields), settings: "type" in item ? {} : userSettings(item) };
@@ -65,7 +65,7 @@ function findItemChanges(before: Diagram, after: Diagram, { effect, scope, isOpe
     // A view of a container loses what leaves that container.
     const hasLeftView = !isOpen && after.model.nodes.has(id);
     if (item === undefined) return (canChange && effect === "delete") || hasLeftView ? [] : `${id} is gone`;
-    if (!sameJson(statedFields(old), statedFields(item, old))) return `${id} has other fields`;
+    if (!sameJson(userFields(old), userFields(item, old))) return `${id} has other fields`;
     const isRetyped = "kind" in old && "kind" in item && old.kind !== item.kind && old.kind !== "undecided";
     if (isRetyped && effect === "reverse") return `${id} has another type`;
     const oldBox = before.boxes.get(id);
@@ -86,7 +86,7 @@ function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope 
   const passing = new Set([...excluding(idsIn(before), idsIn(after)), ...excluding(idsIn(after), idsIn(before))]);
   const lastingFields = (edge: DesignEdge): JsonValue =>
     JSON.parse(
-      JSON.stringify(statedFields(edge), (key, value) => (passing.has(key) || passing.has(value) ? undefined : value)),
+      JSON.stringify(userFields(edge), (key, value) => (passing.has(key) || passing.has(value) ? undefined : value)),
     );
   // An unconnected card that's dropped on a connection splits it.
   const split = [...after.model.edges.values()].filter(

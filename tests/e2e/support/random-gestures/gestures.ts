@@ -27,7 +27,7 @@ export interface Stage {
   readonly clipboard: { hasItems: boolean };
 }
 
-/** What a gesture can do to the design. */
+/** The change that a gesture can make to the design. */
 export interface Intent {
   readonly effect: "nothing" | "move" | "add" | "reconnect" | "reverse" | "delete";
   /** The items that the user chose. */
@@ -89,7 +89,7 @@ const areaSelect: Gesture = async (stage) => {
   for (const { id, box, isSelected } of items) {
     const edge = diagram.shown.edges.get(id);
     const isKept = isExtending && isSelected;
-    // Of an icon's card, the area needs to enclose only the icon.
+    // The area needs to enclose only the icon of a card in that style.
     const isIcon = diagram.shown.nodes.get(id)?.cardStyle === "icon";
     const isInside = isIcon ? overlaps(area, box) : containsBox(expandBox(area, 6), box);
     const joinsSelected = edge !== undefined && selected.has(edge.source) && selected.has(edge.target);

@@ -46,7 +46,7 @@ export async function savedText(page: Page): Promise<string> {
   return design?.text ?? "";
 }
 
-/** Names what a press at each point would hit: an item's ID, "" for empty canvas, or null for a control. */
+/** Names what a click at each point would hit: an item's ID, "" for empty canvas, or null for a control. */
 function hitTest(page: Page, points: readonly Position[]): Promise<(string | null)[]> {
   return page.evaluate(
     ({ points, itemSelector }) =>

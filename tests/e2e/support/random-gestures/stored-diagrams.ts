@@ -23,7 +23,7 @@ export interface Tabs {
   readonly isProposal: boolean;
 }
 
-/** What one pair of tabs shows. */
+/** The diagram that one pair of tabs shows. */
 export interface Diagram {
   /** The whole model, also in a view. */
   readonly model: Design;
