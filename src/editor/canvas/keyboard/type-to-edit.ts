@@ -11,6 +11,7 @@ import { isDialogOpen } from "#src/editor/widgets/dom-events.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
+import { applyToolInView } from "../placement/place-node.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { isCanvasKeyTarget } from "./canvas-keys.ts";
 import { singleLetterKeys } from "./canvas-preferences.ts";
@@ -39,7 +40,7 @@ interface DeferredShortcut {
 
 const modifierKeys: ReadonlySet<string> = new Set(["Shift", "Control", "Alt", "AltGraph", "Meta", "CapsLock"]);
 
-/** Treats two quick letters or digits as text. The text renames the selected item, or else goes to quick add. */
+/** Treats two quick letters or digits as text. It goes to the active tool's new item, the selection, or quick add. */
 export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): void {
   // Read actions on demand, because a keystroke can change them, and that must not restart this effect.
   const actionStore = useActionStore();
@@ -140,13 +141,13 @@ function shouldDefer(actions: readonly RegisteredAction[], event: KeyboardEvent)
 function startTextEntry(tools: CanvasTools, text: string): void {
   const { selectedNodes, selectedEdges, tool } = tools.session.getState();
   const [only, ...others] = [...selectedNodes, ...selectedEdges];
-  // With a tool that places an item, the text isn't meant for the selection.
-  if (only === undefined || others.length > 0 || typeof tool !== "string") {
+  // Render synchronously so that the next letter goes to the field.
+  if (typeof tool !== "string") flushSync(() => applyToolInView(tools));
+  else if (only !== undefined && others.length === 0) flushSync(() => startEditing(tools, only));
+  else {
     uiStore(tools.session).get(openQuickAddSlice)?.(text);
     return;
   }
-  // Render synchronously so that the next letter goes to the field.
-  flushSync(() => startEditing(tools, only));
   insertText(document.activeElement, text);
 }
 
