@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { type Box, expandBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { boxOf, componentNodes, drag, settledBoxOf } from "./support/canvas.ts";
+import { boxOf, componentNodes, currentZoom, drag, settledBoxOf } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
 import { componentNode, designName, dropFile, openHome, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -83,15 +83,14 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
     await expect(componentNode(page, "Users")).toHaveAccessibleName(/^Users, client/);
   });
 
-  await test.step("typing with the note tool doesn't rename the selection", async () => {
+  await test.step("typing with the note tool writes a note, and doesn't rename the selection", async () => {
     await componentNode(page, "Amazon SES").click();
     await runCommand(page, "Add note");
-    await page.keyboard.type("ok");
-    await expect(page.locator(":focus")).toHaveValue("ok");
-    await expect(page.locator(".react-flow :focus")).toHaveCount(0);
+    await page.keyboard.type("ok then");
     await page.keyboard.press("Escape");
-    await runCommand(page, "Select tool");
+    await expect(page.getByRole("group", { name: "Note: ok then" })).toBeVisible();
     await expect(componentNode(page, "Amazon SES")).toBeVisible();
+    await page.keyboard.press("Delete");
   });
 
   await test.step("Alt drags a copy of a selected subnet by one of its cards", async () => {
@@ -117,4 +116,19 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
     await page.keyboard.press("ControlOrMeta+v");
     await expect(componentNodes(page)).toHaveCount(3);
   });
+});
+
+test("a nudged frame takes its contents along, and leaves what it passes", async ({ page }) => {
+  const nodes = [0, 130].map((y, index) => ({ id: `card-${index}`, kind: "service", position: { x: 20, y: y + 30 } }));
+  const annotations = [
+    { id: "frame", type: "frame", text: "Frame", position: { x: 0, y: 0 }, size: { width: 240, height: 130 } },
+  ];
+  await openHome(page);
+  await dropFile(page, "frame.plimsoll.json", JSON.stringify({ format: "plimsoll", version: 1, nodes, annotations }));
+  await item(page, "frame").getByText("Frame", { exact: true }).last().click();
+  await settledBoxOf(item(page, "frame"));
+  const topOf = async (id: string) => (await boxOf(item(page, id))).y / (await currentZoom(page));
+  const gap = async () => Math.round((await topOf("card-1")) - (await topOf("card-0")));
+  for (let step = 0; step < 14; step += 1) await page.keyboard.press("Shift+ArrowDown");
+  await expect.poll(gap).toBe(130 - 14 * 8);
 });

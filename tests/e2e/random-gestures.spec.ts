@@ -72,7 +72,7 @@ function expectOnlyIntent(beforeText: string, afterText: string, tabs: Tabs, int
     expect(findSideEffects(old, current, allowed), `side effects in ${name}`).toEqual([]);
     // A copy is as tight as its original. A card has one size in every diagram, but only the open one grows around it.
     const tight = [...current.containers].filter(
-      (id) => intent.chosen.includes(id) || !old.containers.has(id) || !allowed.isOpen,
+      (id) => intent.chosen.includes(id) || !old.containers.has(id) || !allowed.isOpen || !intent.isAimed,
     );
     const oldStrays = findStrays(old);
     const strays = findStrays(current, tight).filter((stray) => !oldStrays.includes(stray));

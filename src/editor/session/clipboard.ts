@@ -5,7 +5,7 @@ import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { updateContainment } from "#src/core/design/commands/update-containment.ts";
+import { assignContainers, growAncestors } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
@@ -250,12 +250,15 @@ const pasteInPlace: typeof pasteFragment = (design, args) => {
   const pasted = pasteFragment(design, args);
   if (!pasted.ok) return pasted;
   const ids = outermostNewIds(design, pasted.value, anchorIdOf);
-  return updateContainment(pasted.value, { ids, areCopies: true, kinds: args.kinds });
+  return assignContainers(pasted.value, { ids, kinds: args.kinds });
 };
 
+/** Pastes dragged copies. Containers grow around them, as around any dropped item. */
 const duplicateFragment: typeof pasteFragment = (design, args) => {
   const pasted = pasteInPlace(design, args);
-  return pasted.ok ? succeed(numberDuplicateNames(design, pasted.value)) : pasted;
+  if (!pasted.ok) return pasted;
+  const ids = outermostNewIds(design, pasted.value, anchorIdOf);
+  return succeed(growAncestors(numberDuplicateNames(design, pasted.value), ids, args.kinds));
 };
 
 /** Returns true if the design has no items, requirements, prices, or description. */

@@ -1,10 +1,12 @@
 import { expect, test } from "vitest";
 import { alignItems } from "#src/core/design/commands/align-items.ts";
+import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import { shiftItems } from "#src/core/design/commands/shift-items.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
 import { indexById } from "#src/core/util/collections.ts";
+import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 
@@ -64,7 +66,7 @@ test("the note of a deleted card joins only a container that it's drawn in", () 
   );
 });
 
-test("a frame takes its contents along if it's nudged or aligned", () => {
+test("a frame takes its contents along if it's aligned", () => {
   const frame: Annotation = {
     id: "frame",
     type: "frame",
@@ -72,8 +74,6 @@ test("a frame takes its contents along if it's nudged or aligned", () => {
     size: { width: 300, height: 200 },
   };
   const { session } = openSession({ ...design, annotations: indexById([frame]) });
-  session.run("Move", shiftItems, { positions: new Map([["frame", { x: 488, y: -40 }]]), kinds });
-  expect(absolutePosition(session.getDesign(), "api")).toEqual({ x: 524, y: 48 });
   session.run("Align", alignItems, { ids: ["frame", "zone", "api", "users"], side: "left", kinds });
   expect(absolutePosition(session.getDesign(), "api")).toEqual({ x: 36, y: 48 });
 });
@@ -88,4 +88,38 @@ test("Cut takes a pinned note along, and Delete neither removes nor counts it", 
   session.removeCutItems();
   session.paste(copied);
   expect([...state().design.annotations.values()]).toMatchObject([{ pinnedTo: "api" }]);
+});
+
+test.each([
+  ["nudging", shiftItems],
+  ["dragging", dropItems],
+])("%s a duplicated container or its original exchanges no contents", (_, command) => {
+  const { session } = openSession(design);
+  session.select(["zone"], []);
+  session.duplicateSelection();
+  for (const [id, x] of [
+    ["zone-2", 524],
+    ["zone", 508],
+    ["zone-2", 500],
+  ] as const) {
+    session.run("Move", command, { positions: new Map([[id, { x, y: 8 }]]), ids: [id], kinds });
+    const { nodes } = session.getDesign();
+    expect([nodes.get("api")?.parent, nodes.get("api-2")?.parent]).toEqual(["zone", "zone-2"]);
+  }
+});
+
+test("a container takes in a card if it's dropped over it, but not if it's nudged or aligned there", () => {
+  const args = { positions: new Map([["zone", { x: -16, y: 260 }]]), ids: ["zone"], kinds };
+  const parents = [dropItems, shiftItems].map(
+    (command) => applyCommand(design, command, args).nodes.get("users")?.parent,
+  );
+  expect(parents).toEqual(["zone", undefined]);
+});
+
+test("a card can be nudged out of its container, which keeps its size", () => {
+  const { session } = openSession(design);
+  for (let x = 24; x <= 136; x += 8)
+    session.run("Move", shiftItems, { positions: new Map([["api", { x, y: 48 }]]), kinds });
+  expect(session.getDesign().nodes.get("api")?.parent).toBeUndefined();
+  expect(session.getDesign().nodes.get("zone")).toEqual(design.nodes.get("zone"));
 });

@@ -1,13 +1,15 @@
 import { ascending, sumBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, Position } from "../document.ts";
-import { itemBoxesOf, itemsInFrame } from "../frame-contents.ts";
-import type { Box } from "../geometry/box.ts";
+import { itemBoxesOf, itemsInFrame, withFrameContents } from "../frame-contents.ts";
+import { type Box, offsetBetween, translate, zeroPoint } from "../geometry/box.ts";
 import { type Axis, lengthKeys } from "../geometry/box-sides.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { anchorChainOf, canvasItem } from "../queries.ts";
+import { anchorChainOf, canvasItem, isLocked } from "../queries.ts";
 import { shiftItems } from "./shift-items.ts";
+
+type Positions = ReadonlyMap<string, Position>;
 
 export type Alignment = "left" | "centre" | "right" | "top" | "middle" | "bottom";
 
@@ -38,7 +40,7 @@ export const alignItems: Command<AlignArgs & { readonly side: Alignment }> = (de
   // Positions round halves up. Rounding them down here makes a second run find the same line.
   const line = Math.ceil(lineAt(bounds, axis, fraction) - 0.5);
   const positions = shiftedPositions(design, items, axis, (box) => line - lineAt(box, axis, fraction));
-  return shiftItems(design, { positions, kinds });
+  return shiftItems(design, { positions: withFrameMoves(design, positions, kinds), kinds });
 };
 
 /** Gives items equal gaps, or spaces their centers evenly if they must overlap. The first and last items don't move. */
@@ -55,7 +57,7 @@ export const distributeItems: Command<AlignArgs & { readonly axis: Axis }> = (de
     const filled = sumBy(items.slice(0, index + 1), (item) => item.box[lengthKeys[axis]]);
     return first[axis] + filled + space * fraction - box[axis];
   });
-  return shiftItems(design, { positions, kinds });
+  return shiftItems(design, { positions: withFrameMoves(design, positions, kinds), kinds });
 };
 
 interface Item {
@@ -81,12 +83,29 @@ function shiftedPositions(
   items: readonly Item[],
   axis: Axis,
   shiftOf: (box: Box, index: number) => number,
-): ReadonlyMap<string, Position> {
+): Positions {
   const positions = new Map<string, Position>();
   for (const [index, { id, box }] of items.entries()) {
     const position = canvasItem(design, id)?.position;
     const shift = Math.round(shiftOf(box, index));
-    if (position !== undefined && shift !== 0) positions.set(id, { ...position, [axis]: position[axis] + shift });
+    if (position === undefined || shift === 0 || isLocked(design, id)) continue;
+    positions.set(id, { ...position, [axis]: position[axis] + shift });
+  }
+  return positions;
+}
+
+/** Adds a move for each unlocked item in a frame that moves, unless the item or its container moves already. */
+function withFrameMoves(design: Design, moves: Positions, kinds: KindDirectory): Positions {
+  const offsets = new Map<string, Position>();
+  for (const [id, to] of moves) {
+    const offset = offsetBetween(canvasItem(design, id)?.position ?? zeroPoint, to);
+    for (const item of withFrameContents(design, [id], kinds.isContainer))
+      if (!isLocked(design, item)) offsets.set(item, offset);
+  }
+  const positions = new Map(moves);
+  for (const [id, offset] of offsets) {
+    if (moves.has(id) || anchorChainOf(design, id).some((anchor) => offsets.has(anchor))) continue;
+    positions.set(id, translate(canvasItem(design, id)?.position ?? zeroPoint, offset));
   }
   return positions;
 }

@@ -117,7 +117,7 @@ export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto
   const [first = ""] = ids;
   const note = moved.value.annotations.get(first);
   if (onto === undefined || ids.length !== 1 || note === undefined || !pinnableTypes.has(note.type))
-    return updateContainment(moved.value, { ids, kinds });
+    return updateContainment(moved.value, { ids, before: design, kinds });
   const others = excluding(notesPinnedTo(moved.value, onto), [note]);
   const pinnedNote: Annotation = {
     ...omit(note, "parent"),

@@ -1,5 +1,5 @@
 import type { BoxesById } from "#src/core/design/geometry/box.ts";
-import { descending, idsOf, minBy, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, idsOf, minBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode } from "../document.ts";
@@ -8,33 +8,57 @@ import { areaOf, type Box, centerOf, containsBox, containsPoint } from "../geome
 import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { containerPadding } from "../node-sizes.ts";
-import { ancestorsOf, childrenOf, descendantsOf, positionIn } from "../queries.ts";
+import { ancestorsOf, canvasItem, childrenOf, descendantsOf, positionIn } from "../queries.ts";
 import { withRecord } from "./edit-record.ts";
 import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
 
-interface UpdateContainmentArgs {
+interface ContainmentArgs {
   /**
    * IDs of the nodes and annotations that were added, moved, or resized. Any pinned note in this list gets unpinned.
    */
   readonly ids: readonly string[];
-  /** True for copies. They land on other items, such as their originals, and must not take those in. */
-  readonly areCopies?: boolean;
   readonly kinds: KindDirectory;
 }
 
+/** Puts each listed item in the smallest container that has its center. No other item changes its container. */
+export const assignContainers: Command<ContainmentArgs> = (design, args) => succeed(reparentItems(design, args, []));
+
 /**
- * Updates parents to match the geometry: an item belongs to the smallest container that contains its center. A moved or
- * resized container adopts the nodes it covers and releases the rest. A container grows if a child crosses its border.
+ * Like `assignContainers`, but a listed container also adopts or releases the nodes that its border has passed since
+ * `before`, and a container grows if a listed child crosses its border. Without `before`, the containers are new.
  */
-export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids, areCopies = false, kinds }) => {
+export const updateContainment: Command<ContainmentArgs & { readonly before?: Design }> = (design, args) => {
+  const { ids, before, kinds } = args;
+  const crossed = findCrossedNodes(before, design, args);
+  const next = reparentItems(design, args, crossed);
+  const regrouped = crossed.filter((id) => next.nodes.get(id) !== design.nodes.get(id));
+  const listed = ids.filter((id) => design.nodes.has(id));
+  return succeed(growAncestors(next, [...regrouped, ...listed], kinds));
+};
+
+/** A container that already overlapped a node, as a duplicate overlaps the original's contents, doesn't cross it. */
+function findCrossedNodes(before: Design | undefined, after: Design, { ids, kinds }: ContainmentArgs): string[] {
+  const containers = ids.filter((id) => kinds.isContainer(after.nodes.get(id)?.kind ?? ""));
+  if (containers.length === 0) return [];
+  const oldBoxes = before && itemBoxesOf(before, kinds.isContainer);
+  const boxes = itemBoxesOf(after, kinds.isContainer);
+  const isCrossed = (id: string): boolean =>
+    containers.some((container) => covers(oldBoxes, container, id) !== covers(boxes, container, id));
+  return excluding([...after.nodes.keys()], ids).filter(isCrossed);
+}
+
+function covers(boxes: BoxesById | undefined, container: string, id: string): boolean {
+  const area = boxes?.get(container);
+  const box = boxes?.get(id);
+  return area !== undefined && box !== undefined && containsPoint(area, centerOf(box));
+}
+
+function reparentItems(design: Design, { ids, kinds }: ContainmentArgs, otherNodes: readonly string[]): Design {
   const boxes = itemBoxesOf(design, kinds.isContainer);
   const selected = ids.filter((id) => design.nodes.has(id));
   const selectedIds = new Set(selected);
-  // Adding or resizing a container can change the parent of any other node, so check them all.
-  const canAdopt = !areCopies && selected.some((id) => kinds.isContainer(design.nodes.get(id)?.kind ?? ""));
-  const otherNodes = canAdopt ? [...design.nodes.keys()].filter((id) => !selectedIds.has(id)) : [];
   let next = design;
   const displaced = new Set<string>();
   for (const id of [...selected, ...otherNodes]) {
@@ -49,8 +73,8 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (!selectedIds.has(id) && next.nodes.get(parentId ?? "")?.collapsed === true) continue;
     // Groups can affect metrics, so rearranging a view never changes them. The node's group grows instead.
     const isRearranging = [id, parentId ?? id].every((other) => design.shown?.main.nodes.has(other));
-    if (!isRearranging) next = withRecord(next, "nodes", reparentItem(next, node, parentId));
-    displaced.add(id);
+    if (isRearranging) displaced.add(id);
+    else next = withRecord(next, "nodes", reparentItem(next, node, parentId));
   }
   const annotations = new Map(next.annotations);
   for (const id of ids) {
@@ -62,8 +86,8 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (!isUnpinned || parentId !== (annotation.parent ?? null))
       annotations.set(id, reparentItem(next, annotation, parentId));
   }
-  return succeed(growAncestors({ ...next, annotations }, [...displaced, ...selected], kinds));
-};
+  return growAncestors({ ...next, annotations }, [...displaced], kinds);
+}
 
 /** Adds a node. A container adopts the nodes and annotations that it covers. */
 export const addNodeAndAdopt: Command<{ readonly node: DesignNode; readonly kinds: KindDirectory }> = (
@@ -86,7 +110,7 @@ type ResizeArgs = Parameters<typeof resizeContainer>[1];
 /** Resizes a container, adopts the nodes that it now covers, and releases the rest. */
 export const resizeAndAdopt: Command<ResizeArgs & { readonly kinds: KindDirectory }> = (design, { kinds, ...args }) => {
   const result = resizeContainer(design, args);
-  return result.ok ? updateContainment(result.value, { ids: [args.id], kinds }) : result;
+  return result.ok ? updateContainment(result.value, { ids: [args.id], before: design, kinds }) : result;
 };
 
 function findContainerAt(design: Design, boxes: BoxesById, kinds: KindDirectory, id: string, box: Box): string | null {
@@ -100,7 +124,9 @@ function findContainerAt(design: Design, boxes: BoxesById, kinds: KindDirectory,
     const isLargeEnough = area !== undefined && (!isArea || areaOf(area) > areaOf(box));
     return isLargeEnough && !inside.has(other) && kinds.isContainer(kind) && containsPoint(area, center);
   };
-  const candidates = [...design.nodes.values()].filter(canContain);
+  // Of two containers with one size, the item stays in its own.
+  const own = design.nodes.get(canvasItem(design, id)?.parent ?? "");
+  const candidates = [...(own ? [own] : []), ...design.nodes.values()].filter(canContain);
   return minBy(candidates, (item) => areaOf(required(boxes.get(item.id), "the container's box")))?.id ?? null;
 }
 

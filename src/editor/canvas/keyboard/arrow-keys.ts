@@ -1,6 +1,7 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { shiftItems } from "#src/core/design/commands/shift-items.ts";
-import type { Position } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
+import { isLocked } from "#src/core/design/queries.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -9,6 +10,7 @@ import { outermost } from "../containers.ts";
 import { type Direction, findNeighborInDirection, stepOf } from "../directional-navigation.ts";
 import { storedPositionAfterMove } from "../edges/arrow-nodes.ts";
 import { focusItem } from "../focus.ts";
+import { findDraggedFrameContents } from "../frame-contents.ts";
 import { openInsertPicker } from "../insert/insert-node.ts";
 import { resizeByKey } from "../nodes/size-actions.ts";
 
@@ -54,12 +56,25 @@ function selectNeighbor({ canvas, session, view }: CanvasTools, from: string, di
   focusItem(next);
 }
 
+interface Nudge {
+  readonly selection: ReadonlySet<string>;
+  readonly frameContents: readonly string[];
+}
+
+/** The nudge that gave each diagram. Through a run of nudges, a frame keeps its contents and ignores what it passes. */
+const lastNudges = new WeakMap<Design, Nudge>();
+
 function nudge({ session, canvas }: CanvasTools, direction: Direction, distance: number): void {
   const { diagram, selectedNodes } = session.getState();
   const step = stepOf(direction);
-  const ids = outermost(diagram, selectedNodes);
+  const ids = outermost(diagram, selectedNodes).filter((id) => !isLocked(diagram, id));
+  const last = lastNudges.get(diagram);
+  const frameContents =
+    last?.selection === selectedNodes
+      ? last.frameContents
+      : findDraggedFrameContents(diagram, canvas.getState().boxes, ids);
   const positions = new Map<string, Position>();
-  for (const id of ids) {
+  for (const id of outermost(diagram, [...ids, ...frameContents])) {
     const node = findById(canvas.getState().nodes, id);
     if (node === undefined) continue;
     const { x, y } = node.position;
@@ -70,4 +85,5 @@ function nudge({ session, canvas }: CanvasTools, direction: Direction, distance:
   }
   const subject = ids.length === 1 ? nameOf(diagram, ids[0] ?? "") : `${ids.length} components`;
   session.runOrNotify(`Move ${subject}`, shiftItems, { positions, kinds }, `nudge ${ids.join(" ")}`);
+  lastNudges.set(session.getDiagram(), { selection: selectedNodes, frameContents });
 }

@@ -8,7 +8,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { Intent } from "./gestures.ts";
 import type { Diagram } from "./stored-diagrams.ts";
 
-interface Allowed extends Pick<Intent, "effect"> {
+interface Allowed extends Pick<Intent, "effect" | "isAimed"> {
   /** The chosen items and their contents. */
   readonly scope: ReadonlySet<string>;
   /** False for another diagram of the model that the gesture edited. */
@@ -49,7 +49,7 @@ export function findSideEffects(before: Diagram, after: Diagram, allowed: Allowe
 const rateOf = ({ journeys }: Design, id: string) =>
   sumBy([...journeys.values()], ({ source, ratePerSecond = 0 }) => (source === id ? ratePerSecond : 0));
 
-function findItemChanges(before: Diagram, after: Diagram, { effect, scope, isOpen }: Allowed): string[] {
+function findItemChanges(before: Diagram, after: Diagram, { effect, isAimed, scope, isOpen }: Allowed): string[] {
   // A diagram that isn't open places the components that are new to a container, and makes space for them.
   const isRegrouped = [...after.model.nodes.values()].some(
     ({ id, parent }) => !before.model.nodes.has(id) || before.model.nodes.get(id)?.parent !== parent,
@@ -75,7 +75,7 @@ function findItemChanges(before: Diagram, after: Diagram, { effect, scope, isOpe
     const isInPlace = growing.has(id) ? encloses(box, oldBox) : isSameBox(box, oldBox);
     if (!isInPlace && !canMakeSpace) return `${id} moved or was resized`;
     // A container that the user moves over an item takes it in.
-    const isAdopted = effect === "move" && scope.has(item.parent ?? "");
+    const isAdopted = isAimed === true && scope.has(item.parent ?? "");
     return old.parent === item.parent || isAdopted ? [] : `${id} is in another container`;
   });
 }
@@ -106,7 +106,7 @@ function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope 
 
 /**
  * Lists the items that are drawn outside their container. Deleting it would delete them too.
- * @param tight containers that a resize may have left too small, so that they have only the centers of their items
+ * @param tight containers that need not have grown, so that they have only the centers of their items
  */
 export function findStrays({ shown, boxes }: Diagram, tight: readonly string[] = []): string[] {
   return canvasItems(shown).flatMap((item) => {

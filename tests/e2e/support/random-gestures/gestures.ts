@@ -32,6 +32,8 @@ export interface Intent {
   readonly effect: "nothing" | "move" | "add" | "reconnect" | "reverse" | "delete";
   /** The items that the user chose. */
   readonly chosen: readonly string[];
+  /** True for a drag or a resize. Only then can a container take in an item, and must one grow around its items. */
+  readonly isAimed?: boolean;
 }
 
 /** Returns null if the gesture isn't possible now. */
@@ -108,7 +110,7 @@ const drag: Gesture = async (stage) => {
   const isCopy = random.below(5) === 0 && stage.diagram.shown.annotations.get(item.id)?.type !== "frame";
   await dragTo(page, near(stage, from, 160), isCopy ? "Alt" : undefined);
   if (isCopy) return { effect: "add", chosen: [] };
-  return { effect: "move", chosen: item.isSelected ? selectedIds(items) : [item.id] };
+  return { effect: "move", chosen: item.isSelected ? selectedIds(items) : [item.id], isAimed: true };
 };
 
 /** Drags one of the matching handles of the selected item. */
@@ -128,7 +130,7 @@ const resize: Gesture = async (stage) => {
   const id = await clickItem(stage, pick(stage.random, boxesOf(stage)));
   const corners = ".react-flow__resize-control.handle";
   if (id === null || !(await dragHandle(stage, corners, (from) => near(stage, from, 60)))) return null;
-  return { effect: "move", chosen: [id] };
+  return { effect: "move", chosen: [id], isAimed: true };
 };
 
 const connect: Gesture = async (stage) => {
