@@ -45,10 +45,13 @@ test.each([/(?<=:) /g, /(?<=:)$/gm, / /g])("YAML opens the same with a no-break 
   expect(open("compose.yaml", compose.replace(position, "\u00a0"))).toEqual(open("compose.yaml", compose));
 });
 
-test.each(["👩\u200d💻 -> api", "می\u200cخواهم -> api", "\u2067שלום\u2069 -> api", "a\t-> b\r\n"])(
-  "keeps the characters that %j needs",
-  (text) => expect(cleanInput(text)).toBe(text),
-);
+test.each([
+  "👩\u200d💻 -> api",
+  "می\u200cخواهم -> api",
+  "\u2067שלום\u2069 -> api",
+  "\u202eipa\u202c -> db",
+  "a\t-> b\r\n",
+])("keeps the characters that %j needs", (text) => expect(cleanInput(text)).toBe(text));
 
 test("a design file and a text export keep the invisible characters in their names", () => {
   const design = hostileDesign("a\u200bb \u001b[31m");

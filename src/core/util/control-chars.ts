@@ -7,12 +7,15 @@ const terminalCodes = /\x1b(?:\[[0-?]{0,64}[ -/]{0,4}[@-~]|\][^\x07\x1b\n]{0,200
 const asciiControls = /[\x00-\x08\x0e-\x1f]/g;
 
 /** The other control characters, soft hyphens, zero-width characters, and direction marks. */
-const invisible = String.raw`[\x7f-\x84\x86-\x9f\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]`;
+const invisible = String.raw`[\x7f-\x84\x86-\x9f\xad\u200b-\u200f\u202a-\u202d\u2060-\u2069\ufeff]`;
 
 /** Emoji, and scripts such as Arabic and Thai, need those characters. Latin text, punctuation, and arrows don't. */
 const complexChar = String.raw`[^\x00-\u024f\u2010-\u2027\u2190-\u2193\u21d2\u21e2]`;
 
-const strayInvisibles = new RegExp(`(?<!${complexChar})${invisible}+(?!${complexChar})`, "g");
+/** A right-to-left override reverses even Latin text, so the rest of its line stays as it is. */
+const overridden = String.raw`\u202e.*`;
+
+const strayInvisibles = new RegExp(`(${overridden})|(?<!${complexChar})${invisible}+(?!${complexChar})`, "g");
 
 /** Removes terminal escape codes and ASCII control characters. Line numbers stay the same. */
 export function removeControlCodes(text: string): string {
@@ -21,7 +24,7 @@ export function removeControlCodes(text: string): string {
 
 /** Removes the invisible characters that don't affect how the text around them looks. */
 export function removeStrayInvisibles(text: string): string {
-  return text.replace(strayInvisibles, "");
+  return text.replace(strayInvisibles, "$1");
 }
 
 /** Replaces no-break and other fixed-width spaces. Offsets stay the same. */
