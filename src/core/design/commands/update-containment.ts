@@ -124,7 +124,7 @@ function findContainerAt(design: Design, boxes: BoxesById, kinds: KindDirectory,
     const isLargeEnough = area !== undefined && (!isArea || areaOf(area) > areaOf(box));
     return isLargeEnough && !inside.has(other) && kinds.isContainer(kind) && containsPoint(area, center);
   };
-  // Of two containers with one size, the item stays in its own.
+  // If two containers have the same size, the item stays in its own.
   const own = design.nodes.get(canvasItem(design, id)?.parent ?? "");
   const candidates = [...(own ? [own] : []), ...design.nodes.values()].filter(canContain);
   return minBy(candidates, (item) => areaOf(required(boxes.get(item.id), "the container's box")))?.id ?? null;
