@@ -73,7 +73,8 @@ test("gestures in a cloud diagram act on what the user chose", async ({ page }) 
   });
 
   await test.step("a shortcut acts on the selection at its keystroke, and reversing keeps the client", async () => {
-    const [first, second] = ["undecided-to-undecided-2", "undecided-16-to-undecided-17"];
+    const first = "undecided-to-undecided-2";
+    const second = "undecided-16-to-undecided-17";
     const onFirst = await pointOn(item(page, first), 0.15);
     const onSecond = await pointOn(item(page, second), 0.2);
     await page.mouse.click(onFirst.x, onFirst.y);

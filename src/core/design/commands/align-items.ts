@@ -46,7 +46,8 @@ export const alignItems: Command<AlignArgs & { readonly side: Alignment }> = (de
 /** Gives items equal gaps, or spaces their centers evenly if they must overlap. The first and last items don't move. */
 export const distributeItems: Command<AlignArgs & { readonly axis: Axis }> = (design, { ids, axis, kinds }) => {
   const items = outermostBoxes(design, ids, kinds).toSorted(ascending(({ box }) => lineAt(box, axis, 0.5)));
-  const [first, last] = [items.at(0)?.box, items.at(-1)?.box];
+  const first = items.at(0)?.box;
+  const last = items.at(-1)?.box;
   if (first === undefined || last === undefined) return succeed(design);
   const inner = items.slice(1, -1);
   const space = last[axis] - lineAt(first, axis, 1) - sumBy(inner, ({ box }) => box[lengthKeys[axis]]);
