@@ -123,7 +123,7 @@ test.each([
   "switch (journey.name) {}",
   'node.id.startsWith("redis")',
   'journey.id === "checkout"',
-  'import { tokenize } from "#src/analysis/inference/tokens.ts";',
+  'import { tokenize } from "#src/core/component-api/names/tokens.ts";',
   'import { hasPurpose } from "#src/analysis/inference/names/role-hints.ts";',
 ])("rejects %s", (code) => {
   expect(findNameMatches("src/analysis/risks/example.ts", code)).toHaveLength(1);

@@ -1,10 +1,10 @@
 import { queryStoreKinds } from "#library/families.ts";
+import { stemsOf, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { isSubset, keyBy, maxOf, onlyItem } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isBackingKind } from "./sketch.ts";
 import { hasTier, isApplication, isBackingService, type Tier } from "./tiers.ts";
-import { stemsOf, tokenize } from "./tokens.ts";
 
 /** A component of a design or of an imported file. */
 interface Component {

@@ -1,6 +1,6 @@
+import { type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design, Endpoint, Journey } from "#src/core/design/document.ts";
 import { entityName } from "#src/core/design/names.ts";
-import { type Tokens, tokenize } from "./tokens.ts";
 
 /** Suggests the journey and entity of a new endpoint. It omits each one unless a single candidate fits best. */
 export function guessEndpointLinks(

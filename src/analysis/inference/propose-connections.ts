@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
@@ -16,7 +17,6 @@ import {
   type SketchNode,
 } from "./sketch.ts";
 import { tierOfKind } from "./tiers.ts";
-import { hasAny, tokenize } from "./tokens.ts";
 
 /** A call that would bring traffic to `target`, which gets none. */
 export interface Proposal {

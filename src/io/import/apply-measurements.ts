@@ -5,7 +5,7 @@ import { meanCalls } from "#src/analysis/compile/resolve/call-plan.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { serviceName } from "#src/analysis/inference/rules/target-groups.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
-import { tokenize } from "#src/analysis/inference/tokens.ts";
+import { tokenize } from "#src/core/component-api/names/tokens.ts";
 import { neutralSettings } from "#src/core/component-api/service-time-distribution.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";

@@ -4,8 +4,8 @@ import { reachedNodes, withUnusedAsyncCalls } from "#src/analysis/editing/journe
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { leadingOperation } from "#src/analysis/inference/rules/guess-from-labels.ts";
 import { findSingleRates, withMixes } from "#src/analysis/inference/rules/read-write-split.ts";
-import { tokenize } from "#src/analysis/inference/tokens.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
+import { tokenize } from "#src/core/component-api/names/tokens.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";

@@ -1,4 +1,4 @@
-import { hasAny, type Tokens, tokenize } from "../tokens.ts";
+import { hasAny, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 
 const redis = "redis valkey keydb dragonfly dragonflydb garnet";
 const mysql = "mysql mariadb percona galera";

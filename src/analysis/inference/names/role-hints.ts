@@ -1,8 +1,8 @@
+import { baseName, hasAny, stemsOf, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { roleOf } from "../sketch.ts";
-import { baseName, hasAny, stemsOf, type Tokens, tokenize } from "../tokens.ts";
 import { productsIn } from "./parse-name.ts";
 import { recognizeName } from "./recognize-name.ts";
 

@@ -1,7 +1,7 @@
 import { findEntries, type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { ShardKey } from "#src/core/design/entities/entity.ts";
 import { singular } from "#src/core/util/words.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 import { matchNames } from "./match-names.ts";
 
 /** These words describe a store's place in the design, and not its contents. */

@@ -1,9 +1,9 @@
+import { hasAny, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { decimal, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
-import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
 import type { Visit } from "./node-traffic.ts";
 

@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { queryStoreKinds } from "#library/families.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
+import { hasAny } from "#src/core/component-api/names/tokens.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -14,7 +15,6 @@ import {
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
-import { hasAny } from "../tokens.ts";
 import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, isUndecided, limitToJourneys, operationsOn, type Visit } from "./node-traffic.ts";

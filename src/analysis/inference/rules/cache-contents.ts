@@ -1,6 +1,6 @@
+import { hasAny, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import type { SketchEdge, SketchNode } from "../sketch.ts";
-import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 import { getsOnlyLogins } from "./product-guesses.ts";
 
 const credentials = tokenize("session token");

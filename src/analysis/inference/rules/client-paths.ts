@@ -1,8 +1,8 @@
+import { baseName } from "#src/core/component-api/names/tokens.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { excluding, groupBy, unique } from "#src/core/util/collections.ts";
 import { forwards, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
-import { baseName } from "../tokens.ts";
 import { carries, type Flow, isOrdinaryCall, isOverhead, limitToJourneys } from "./node-traffic.ts";
 import { leadsToBackend } from "./routing.ts";
 import { hasUserShare, isAdmissionCall, routedTargets } from "./weighted-calls.ts";

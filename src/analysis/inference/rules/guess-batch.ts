@@ -1,6 +1,6 @@
 import { analyticsKinds } from "#library/families.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { guess, hasExplicitShare, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 import { jobs, periodOf } from "./background-calls.ts";
 import { defaultBatchSize, isLabeledBatch } from "./guess-from-labels.ts";
 import { isOnRequestPath } from "./imported-calls.ts";

@@ -1,8 +1,8 @@
+import { hasAny, tokenize, withoutPaths } from "#src/core/component-api/names/tokens.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { amountOf, decimal, digits, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
-import { hasAny, tokenize, withoutPaths } from "../tokens.ts";
 import { competingCalls } from "./weighted-calls.ts";
 
 const writing = tokenize(

@@ -1,3 +1,4 @@
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import {
   clientsOf,
@@ -8,7 +9,6 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 import { isChangeStream } from "./background-calls.ts";
 import { hasUserHitRate, holdsSeparateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";

@@ -1,4 +1,5 @@
 import { queryStoreKinds } from "#library/families.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
@@ -14,7 +15,6 @@ import {
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
 import { isFeed } from "./serving-nodes.ts";

@@ -1,3 +1,4 @@
+import { baseName, hasAny, stemsOf, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { descending, excluding, sumBy } from "#src/core/util/collections.ts";
 import {
@@ -9,7 +10,6 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { baseName, hasAny, stemsOf, tokenize } from "../tokens.ts";
 import {
   claimedEdges,
   holdsData,

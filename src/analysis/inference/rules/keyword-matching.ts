@@ -1,7 +1,7 @@
+import { hasAny, stemsOf, type Tokens } from "#src/core/component-api/names/tokens.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { forwards, isStore, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
-import { hasAny, stemsOf, type Tokens } from "../tokens.ts";
 import type { Flow } from "./node-traffic.ts";
 import { genericTokens } from "./routing.ts";
 

@@ -1,3 +1,4 @@
+import { hasAny, stemsOf } from "#src/core/component-api/names/tokens.ts";
 import {
   forwards,
   isCoordinator,
@@ -8,7 +9,6 @@ import {
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
-import { hasAny, stemsOf } from "../tokens.ts";
 import { chooseBranches, isBranch } from "./keyword-branches.ts";
 import {
   claimedEdges,

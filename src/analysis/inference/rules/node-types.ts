@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { parseName } from "../names/parse-name.ts";
@@ -13,7 +14,6 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 import { isAuthorizer, isFeed, isProduct, servesRequests } from "./serving-nodes.ts";
 import { serviceName } from "./target-groups.ts";
 

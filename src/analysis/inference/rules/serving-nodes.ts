@@ -1,3 +1,4 @@
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { parseName } from "../names/parse-name.ts";
 import {
@@ -11,7 +12,6 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 
 export function isProduct({ record }: SketchNode): boolean {
   return record.product !== undefined || parseName(record.name ?? "").decidedBy?.nameClass === "product";

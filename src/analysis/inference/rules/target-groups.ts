@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { baseName, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -14,7 +15,6 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { baseName, type Tokens, tokenize } from "../tokens.ts";
 import { carries, isOrdinaryCall, type Visit } from "./node-traffic.ts";
 import { isEntry } from "./routing.ts";
 

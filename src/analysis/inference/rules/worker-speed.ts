@@ -1,9 +1,9 @@
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SketchNode } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 
 /** Words for work on one file at a time. */
 const fileWork =

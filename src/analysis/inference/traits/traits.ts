@@ -1,4 +1,5 @@
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import { tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { type TraitId, type TraitTable, traitIds } from "#src/core/design/traits.ts";
@@ -7,7 +8,6 @@ import { matchNames } from "../names/match-names.ts";
 import { parseName } from "../names/parse-name.ts";
 import { productFamilies } from "../names/product-families.ts";
 import { roleOf } from "../sketch.ts";
-import { tokenize } from "../tokens.ts";
 
 export type TraitOwner = DesignNode | DesignEdge | Journey;
 

@@ -1,7 +1,7 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { tierOf } from "#src/analysis/inference/orient-lines.ts";
 import { depthsFrom, forwards, isService, isTelemetrySink, type SketchNode } from "#src/analysis/inference/sketch.ts";
-import { hasAny, tokenize } from "#src/analysis/inference/tokens.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { postOrder } from "#src/core/util/graph.ts";
 import type { Access } from "../evidence.ts";

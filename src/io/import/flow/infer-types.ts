@@ -1,7 +1,7 @@
 import { kindTitle } from "#library/catalog.ts";
 import { isBackingKind } from "#src/analysis/inference/sketch.ts";
 import { hasTier, isApplication, isBackingService } from "#src/analysis/inference/tiers.ts";
-import { baseName, tokenize } from "#src/analysis/inference/tokens.ts";
+import { baseName, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { kindOf } from "../weigh-clues.ts";

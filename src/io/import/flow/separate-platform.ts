@@ -1,6 +1,6 @@
 import { isCoordinator } from "#src/analysis/inference/sketch.ts";
 import { hasTier, isApplication } from "#src/analysis/inference/tiers.ts";
-import { hasAny, tokenize } from "#src/analysis/inference/tokens.ts";
+import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isPublic, noAccess } from "../evidence.ts";

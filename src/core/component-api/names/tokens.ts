@@ -1,7 +1,7 @@
-import { splitJoined } from "#src/core/component-api/names/name-table.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
+import { splitJoined } from "./name-table.ts";
 
 export type Tokens = ReadonlySet<string>;
 
