@@ -1,4 +1,4 @@
-// Only inference interprets a display name. Other analysis code can print one, but must decide by types, settings, and
+// Only inference and `findSets` interpret a display name. Other analysis code can print one, but must decide by types, settings, and
 // traits.
 
 import { expect, test } from "vitest";
@@ -18,8 +18,7 @@ const checkedFolders = [
   judge,
 ];
 
-const nameReaders =
-  /\/(?:(?:inference|component-api)\/names\/|inference\/tokens|util\/(?:words|search-|closest-match))/;
+const nameReaders = /\/(?:(?:inference|component-api)\/names\/|util\/(?:words|search-|closest-match))/;
 const nameFunction = /(?:^|\.)(?:nodeName|journeyName|namesOf|nameOf)$/;
 /** An ID comes from the name that its record was created with. */
 const recordId = /(?:^|\.)(?:node|edge|journey|definition|from|to)\.id$/;

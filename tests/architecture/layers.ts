@@ -23,6 +23,7 @@ export const coreModules: readonly (readonly string[])[] = [
   ["design", "engine"],
   ["results"],
   ["component-api"],
+  ["sets"],
   ["compile"],
   ["inference"],
   ["paths"],
@@ -38,7 +39,7 @@ export const coreModules: readonly (readonly string[])[] = [
 ];
 
 const foundation = ["util", "design", "engine", "results", "component-api"];
-const core = [...foundation, "catalog", "compile", "inference", "derived"];
+const core = [...foundation, "catalog", "sets", "compile", "inference", "derived"];
 const coreAndIo = [...core, "io"];
 const models = [...coreAndIo, "feature-model"];
 const sharedUi = ["session", "widgets", "component-views", "ui-store", "shared"];
@@ -82,19 +83,25 @@ export const layers: readonly Layer[] = [
     testsMayImport: ["component-views"],
     isPure: true,
   },
+  { name: "sets", files: /^src\/analysis\/sets\//, mayImport: foundation, testsMayImport: ["compile"], isPure: true },
   {
     name: "compile",
     files: /^src\/analysis\/compile\//,
-    mayImport: foundation,
+    mayImport: [...foundation, "sets"],
     testsMayImport: ["derived"],
     isPure: true,
   },
-  { name: "inference", files: /^src\/analysis\/inference\//, mayImport: [...foundation, "catalog"], isPure: true },
+  {
+    name: "inference",
+    files: /^src\/analysis\/inference\//,
+    mayImport: [...foundation, "catalog", "sets"],
+    isPure: true,
+  },
   {
     name: "derived",
     files:
       /^src\/analysis\/(?:paths|metrics|remedies|what-if|transient|calibration|assumptions|risks|report|appearance|uncertainty|editing|proposals|planning|comparison|advice)\//,
-    mayImport: [...foundation, "catalog", "compile", "inference"],
+    mayImport: [...foundation, "catalog", "sets", "compile", "inference"],
     isPure: true,
   },
   {

@@ -1,8 +1,8 @@
+import { withoutDisplayOnly } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, DesignNode, Problem, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { modeledDesign } from "./resolve/modeled-design.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { resolveZones, spreadZones } from "./resolve/zone-losses.ts";
 import { isTargetedBy } from "./scenario.ts";
@@ -52,7 +52,7 @@ function describeInvalidTarget(design: Design, catalog: Catalog, effect: Scenari
     const exists = journey === undefined || design.journeys.has(journey);
     return exists ? null : `journey "${journey}", which doesn't exist`;
   }
-  const { nodes, edges } = modeledDesign(design);
+  const { nodes, edges } = withoutDisplayOnly(design);
   if (edges.has(target)) return type === "partition" ? null : 'a connection, which only a "partition" can affect';
   const members = [...nodes.values()].filter((node) => isTargetedBy(design, node, target));
   if (members.some((node) => canAffect(type, node, catalog))) return null;

@@ -1,3 +1,4 @@
+import { modeledDesign, remapErrorPaths } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { baselineState } from "./baseline-state.ts";
@@ -14,7 +15,6 @@ import { withRetriedRoutesPinned } from "./link/retried-routes.ts";
 import { readRates } from "./read-rates.ts";
 import { findEdgeErrors } from "./resolve/edge-errors.ts";
 import { Loops } from "./resolve/loops.ts";
-import { modeledDesign, remapErrorPaths } from "./resolve/modeled-design.ts";
 import { findCallErrors, findRateErrors } from "./resolve/rate-errors.ts";
 import { withReplicaSets } from "./resolve/replica-sets.ts";
 import { resolveCaches, withCacheContent } from "./resolve/resolve-caches.ts";
@@ -34,9 +34,9 @@ export function compileDesign(
   state: ScenarioState = baselineState(design),
   solver: Solver = "analysis",
 ): Result<CompiledDesign, readonly Problem[]> {
-  const modeledState = { ...state, design: modeledDesign(state.design) };
-  const compiled = compileModeled(modeledDesign(design), catalog, modeledState, solver);
-  return compiled.ok ? compiled : fail(remapErrorPaths(design, compiled.problem));
+  const modeledState = { ...state, design: modeledDesign(state.design, catalog) };
+  const compiled = compileModeled(modeledDesign(design, catalog), catalog, modeledState, solver);
+  return compiled.ok ? compiled : fail(remapErrorPaths(design, catalog, compiled.problem));
 }
 
 function compileModeled(

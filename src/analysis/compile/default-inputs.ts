@@ -38,7 +38,8 @@ export function findDefaultInputs({ resolved, model }: CompiledDesign, design: D
   const reached = new Set(model.routines.map(({ node }) => ownerId(model.nodeIds[node] ?? "")));
   const inputs = resolved.nodes.flatMap((each) => {
     const node = design.nodes.get(each.node.id);
-    return node !== undefined && (reached.has(node.id) || each.kind.isContainer) ? nodeInputs(each, node) : [];
+    if (node === undefined || each.isLabel) return [];
+    return reached.has(node.id) || each.kind.isContainer ? nodeInputs(each, node) : [];
   });
   for (const { edge, source, target, networkInferred, networkMs: value } of resolved.edges) {
     const isUsed = reached.has(source.node.id) && reached.has(target.node.id) && design.edges.has(edge.id);

@@ -1,3 +1,4 @@
+import { findShardLabels, withLabelSettings } from "#src/analysis/sets/shard-labels.ts";
 import { pinnedSpeedOf } from "#src/core/component-api/deployment/varied-speed.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, Problem, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
@@ -111,7 +112,7 @@ export function applyEffects(
   pathOf: (index: number) => string = standaloneEffectPath,
 ): Result<ScenarioState, Problem> {
   // Auto-size first, so that the effects apply to the baseline instance counts.
-  const design = withAutoSizes(state.design, catalog);
+  const design = withLabelSettings(withAutoSizes(state.design, catalog), catalog);
   const nodes = new Map(design.nodes);
   const journeys = new Map(design.journeys);
   const down = new Set(state.down);
@@ -176,7 +177,9 @@ export function applyEffects(
       failInstances(replicaSetId(database.id), effect.amount, instances);
       continue;
     }
-    const targets = [...nodes.values()].filter((node) => isTargetedBy(design, node, effect.target));
+    // An effect on a database that only names its shards applies to them.
+    const targetIds = findShardLabels(design, catalog).get(effect.target ?? "") ?? [effect.target];
+    const targets = [...nodes.values()].filter((node) => targetIds.some((id) => isTargetedBy(design, node, id)));
     if (targets.length === 0 && !(effect.type === "down" && knownZones.includes(effect.target ?? "")))
       return fail(missingTargetError(effect, path));
     for (const target of targets) {

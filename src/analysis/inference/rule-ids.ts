@@ -9,6 +9,7 @@ export type NodeRule =
   | "tokens"
   | "worker"
   | "origin"
+  | "database"
   | "replica"
   | "failover";
 

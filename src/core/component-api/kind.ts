@@ -374,6 +374,9 @@ export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   caption(raw: unknown): string;
 }
 
+/** Component types by ID. */
+export type Catalog = ReadonlyMap<string, ComponentKind>;
+
 /** A preset as its type defines it. Without a source, it has that of its product. */
 export type PresetRow = Omit<Preset, "source"> & { readonly source?: SettingSource | undefined };
 

@@ -1,35 +1,9 @@
+import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import { findHosting } from "#src/core/component-api/deployment/hostings.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { memoize } from "#src/core/util/memoize.ts";
 import { distanceOf } from "./network-distance.ts";
-import { defaultEdgeMode } from "./resolve-edges.ts";
 import type { Catalog } from "./resolved-design.ts";
-
-/**
- * Maps the ID of each drawn replica to the data store that it replicates, directly or through other replicas. If it
- * replicates several, the first connection counts.
- */
-export const primariesOfReplicas = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignNode> => {
-  const roleOf = (id: string) => kindOfNode(design, catalog, id)?.role ?? "server";
-  const upstream = new Map<string, string>();
-  for (const { source, target, settings, drawnOnly } of design.edges.values()) {
-    if (drawnOnly === true || roleOf(target) !== "replica" || upstream.has(target)) continue;
-    const mode = settings?.["mode"] ?? defaultEdgeMode(roleOf(source), "replica", "synchronous");
-    if (mode === "replication") upstream.set(target, source);
-  }
-  const primaries = new Map<string, DesignNode>();
-  for (const replica of upstream.keys()) {
-    let id = replica;
-    // Limit the iterations, in case replication edges form a cycle.
-    for (let steps = 0; steps < upstream.size && upstream.has(id); steps++) id = upstream.get(id) ?? id;
-    const primary = design.nodes.get(id);
-    if (primary !== undefined) primaries.set(replica, primary);
-  }
-
-  return primaries;
-});
 
 /** Returns the number of shards that a drawn replica covers, each with its own `instances`. 1 for any other node. */
 export function replicatedShards(design: Design, catalog: Catalog, id: string): number {

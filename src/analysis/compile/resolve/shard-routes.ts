@@ -21,8 +21,11 @@ export function shardsBehind(edges: readonly ResolvedEdge[]): readonly ShardConn
   // A pooler stands for the database behind it.
   const isShard = ({ primary }: ResolvedEdge) => primary.kind.role === "store" || "pooling" in primary.expectations;
   if (router?.kind.role !== "router" || !routed.every(isShard)) return null;
-  const isHashed = router.kind.routing(router.rawSettings) === "hash";
-  if (!isHashed && routed.some(({ primary }) => primary.kind.id !== "shard")) return null;
+  // One shard isn't a set yet, but its router already picks between its primary and its replicas.
+  const isLoneShard = ({ primary }: ResolvedEdge): boolean =>
+    primary === routed[0]?.primary &&
+    (primary.kind.id === "shard" || router.kind.routing(router.rawSettings) === "hash");
+  if (!routed.every(({ set }) => set?.sort === "shards") && !routed.every(isLoneShard)) return null;
   const shards = new Map<ResolvedNode, ShardConnections["edges"]>();
   for (const edge of routed) {
     const existing = shards.get(edge.primary) ?? [];

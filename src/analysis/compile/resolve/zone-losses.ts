@@ -1,9 +1,9 @@
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { modeledDesign } from "./modeled-design.ts";
 import { zoneAndRegion } from "./network-distance.ts";
 import { withReplicaSets } from "./replica-sets.ts";
 import { resolveDesign } from "./resolve-design.ts";
@@ -47,10 +47,11 @@ export function zonesDownIn({ nodes }: Design, effects: readonly ScenarioEffect[
 
 /** Resolves a design without linking its calls. Null if its settings are invalid. */
 export function resolveZones(design: Design, catalog: Catalog, downZones?: ReadonlySet<string>): ResolvedDesign | null {
-  const nodes = resolveNodes(design, catalog);
+  const modeled = modeledDesign(design, catalog);
+  const nodes = resolveNodes(modeled, catalog);
   if (!nodes.ok) return null;
   const all = withReplicaSets(design, catalog, nodes.value);
-  return resolveDesign(modeledDesign(design), catalog, all, ({ outgoing }) => outgoing, downZones);
+  return resolveDesign(modeled, catalog, all, ({ outgoing }) => outgoing, downZones);
 }
 
 /** Returns the losses while the zones are down together. Both solvers apply them. */

@@ -1,15 +1,15 @@
+import { withoutDisplayOnly } from "#src/analysis/sets/modeled-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Unread } from "#src/core/results/verdict-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { journeyHasTraffic } from "../journey-rates.ts";
-import { modeledDesign } from "../resolve/modeled-design.ts";
 
 /** Returns the input that the results leave out, or null if there is none. No check passes unless this is null. */
 export function findUnread(design: Design): Unread | null {
   const nodes = [...design.nodes.values()];
   const sources = unique(nodes.flatMap(({ unreadSources = [] }) => unreadSources));
   const rates = idsOf(nodes.filter(({ unreadRate }) => unreadRate));
-  const unconnected = findUnconnectedClients(modeledDesign(design));
+  const unconnected = findUnconnectedClients(withoutDisplayOnly(design));
   if (unconnected.length > 0) return { sources, rates, unconnected };
   return sources.length + rates.length === 0 ? null : { sources, rates };
 }

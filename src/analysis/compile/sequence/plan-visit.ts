@@ -143,8 +143,8 @@ function callCounter(
 ): (edge: ResolvedEdge) => number {
   const countOf = (edge: ResolvedEdge): number => meanCalls(edge, journeyId);
   const { role, balancesTargets } = edges[0]?.source.kind ?? {};
-  const merged =
-    role === "router" || balancesTargets ? [] : mergeCopies(applicableEdges(edges, { journeyId, operation }), countOf);
+  const applicable = applicableEdges(edges, { journeyId, operation });
+  const merged = role === "router" || balancesTargets ? [] : mergeCopies(applicable, countOf, edges);
   const groups = merged.filter(({ copies }) => copies !== undefined);
   return (edge) => {
     const group = groups.find(({ copies }) =>

@@ -1,9 +1,10 @@
+import { catalog } from "#library/catalog.ts";
 import { coordinatorKinds } from "#library/families.ts";
+import { findSets } from "#src/analysis/sets/find-sets.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
-import { areTwins, isInvalidation, isRead } from "../names/role-hints.ts";
+import { isInvalidation, isRead } from "../names/role-hints.ts";
 import { roleOf } from "../sketch.ts";
 
 // A compiled design traces the writes that a journey makes. A sketch also shows writes that no request makes, such as
@@ -72,7 +73,7 @@ export function followWrites(
 
 /**
  * Returns true if records get from `origins` to the component. If it's one of them and requests wait for it, a call from
- * another is only the request passing through, so its own records or a twin's must return to it.
+ * another is only the request passing through, so its own records or its set's must return to it.
  */
 export function getsWritesFrom(
   design: Design,
@@ -81,11 +82,9 @@ export function getsWritesFrom(
   awaited: ReadonlySet<string>,
 ): boolean {
   if (!origins.includes(id)) return followWrites(design, origins, awaited).has(id);
-  const node = design.nodes.get(id);
-  const senders = lookUpAll(design.nodes, origins).filter(
-    (other) => !awaited.has(id) || (node && areTwins(node, other)),
-  );
-  const reached = followWrites(design, idsOf(senders), awaited);
+  const peers = findSets(design, catalog).get(id)?.members ?? [id];
+  const senders = origins.filter((origin) => !awaited.has(id) || peers.includes(origin));
+  const reached = followWrites(design, senders, awaited);
   return edgesTo(design, id).some(({ source }) => reached.has(source) && !hasRole(design, source, "source"));
 }
 

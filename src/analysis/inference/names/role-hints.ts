@@ -1,4 +1,4 @@
-import { baseName, hasAny, stemsOf, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
+import { hasAny, stemsOf, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
@@ -46,11 +46,6 @@ export function guessThirdPartyRole<Role extends HintedRole>(
   if (roleOf(kind) === "store" && words.length > 1) return undefined;
   const lastWord = words.findLast((word) => word === "queue" || word === "cache" || !technicalTerms.has(word));
   return roles.find((role) => hasHint(lastWord ?? name, role));
-}
-
-/** Returns true for components of one type whose names differ only by numbering, such as "Shard 1" and "Shard 2". */
-export function areTwins(first: DesignNode, second: DesignNode): boolean {
-  return first.kind === second.kind && baseName(tokenize(first.name ?? "")) === baseName(tokenize(second.name ?? ""));
 }
 
 /** Returns whether two names share all, some, or none of their stems. */

@@ -22,7 +22,7 @@ export function isChangeStream({ source, target }: SketchEdge): boolean {
     target.kind === "block-storage" ||
     target.kind === "file-storage" ||
     (source.kind === "data-warehouse" && target.kind === "object-storage");
-  return isStore(source) && !isBackingStore;
+  return isStore(source) && !isBackingStore && !source.isLabel;
 }
 
 const starting = tokenize("start trigger schedule enqueue kick launch");

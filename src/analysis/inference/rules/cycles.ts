@@ -26,6 +26,7 @@ export function guessReplies(sketch: Sketch): void {
     else if (repeatsMiss(edge)) guessDrawnOnly(edge, "cache-aside");
     else if (
       source.role === "store" &&
+      !source.isLabel &&
       isSameDatabase(source.kind, target.kind) &&
       edge.values.get("drawnOnly") !== true
     ) {

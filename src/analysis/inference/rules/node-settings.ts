@@ -1,10 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { labelRule, settingsFromLabel } from "#src/analysis/sets/shard-labels.ts";
 import { servedModelOf } from "#src/core/component-api/models/model-server.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { replicaSetting } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { hasKeys } from "#src/core/util/collections.ts";
+import { hasKeys, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
@@ -35,15 +36,25 @@ export function completeNode(node: SketchNode): DesignNode {
 function connectionGuesses(node: SketchNode) {
   return {
     deployment: guessFromConnections(node),
+    fromLabel: labelSettings(node),
     behavior: guessBehavior(node),
     replication: replicationSettings(node),
     hasReplica: node.outgoing.some(isReplication),
   };
 }
 
+/** Returns the settings that a shard gets from the database above it. */
+function labelSettings(shard: SketchNode): Settings {
+  const label = shard.incoming.find(({ source }) => source.isLabel)?.source;
+  const kind = catalog.get(shard.kind);
+  if (label === undefined || kind === undefined) return {};
+  const shards = unique(label.outgoing.map(({ target }) => target));
+  return settingsFromLabel(completeNode(label).settings ?? {}, kind, shards.indexOf(shard), shards.length);
+}
+
 function withGuesses(
   { record, kind, isTypedByPosition }: SketchNode,
-  { deployment, behavior, replication, hasReplica }: ReturnType<typeof connectionGuesses>,
+  { deployment, fromLabel, behavior, replication, hasReplica }: ReturnType<typeof connectionGuesses>,
 ): DesignNode {
   let settings = userSettings(record);
   const nameRule = record.guessed?.["kind"] === "former-name" && kind === record.kind ? "former-name" : "name";
@@ -61,13 +72,14 @@ function withGuesses(
     for (const [key] of absent) guessed[key] = rule;
     return true;
   };
+  // A value can conflict with the user's settings, such as three replicas on one instance. The others still apply.
+  const fillValid = (values: Settings, rule: NodeRule): void => {
+    if (!fill(values, rule)) for (const [key, value] of Object.entries(values)) fill({ [key]: value }, rule);
+  };
   if (kind === "cdn") fill(behavior, "origin");
   const preset = { ...guessFromName({ ...record, kind }), ...deployment };
-  if (!fill(preset, "product")) {
-    // Apply the preset one setting at a time, because a value can conflict with the user's settings, such as three
-    // replicas on one instance.
-    for (const [key, value] of Object.entries(preset)) fill({ [key]: value }, "product");
-  }
+  fillValid(preset, "product");
+  fillValid(fromLabel, labelRule);
   if (!settings["hosting"] && !settings["machine"] && !settings["managedService"])
     fill(vendorForName(record.product ?? record.name ?? "", kind), "name");
   // MongoDB requires each shard to be a replica set, which has three members by default.

@@ -92,7 +92,9 @@ function inheritedSettings(replica: SketchNode): Settings | null {
   const configured = userSettings(replica.record);
   const isSized = [...sizeSettings, "concurrency", "hosting"].some((key) => key in configured);
   const keys = hasConfiguredCapacity(configured) ? ["hosting"] : isSized ? softwareSettings : deploymentSettings;
-  return filterKeys(settingsOf(primary), (key) => keys.includes(key));
+  const label = primary.incoming.find(({ source }) => source.isLabel)?.source;
+  const settings = { ...(label && settingsOf(label)), ...settingsOf(primary) };
+  return filterKeys(settings, (key) => keys.includes(key));
 }
 
 /** Hashing a password takes far more CPU time than issuing a token. A hosted provider's capacity already includes it. */

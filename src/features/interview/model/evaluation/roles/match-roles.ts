@@ -1,10 +1,11 @@
+import { catalog } from "#library/catalog.ts";
 import {
-  areTwins,
   guessNodesForRole,
   guessThirdPartyRole,
   hasPurposeInName,
   statesOtherPurpose,
 } from "#src/analysis/inference/names/role-hints.ts";
+import { findSets } from "#src/analysis/sets/find-sets.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -145,10 +146,11 @@ function rankCandidates(
   // A component that more of the role's journeys use is likelier, whatever its name.
   const busier = nodesOf(design, candidates).find((node) => mayFill(node) && usesOf(node) > usesOf(first));
   if (busier !== undefined && !isWaitedFor(first)) return rank([busier], true);
-  const twins = pool.filter((node) => areTwins(node, first));
-  const copies = new Set(twins.flatMap(({ id }) => [id, ...replicasOf(design, id)]));
+  const peers = findSets(design, catalog).get(first.id)?.members ?? [first.id];
+  const members = pool.filter(({ id }) => peers.includes(id));
+  const copies = new Set(members.flatMap(({ id }) => [id, ...replicasOf(design, id)]));
   return rank(
-    twins,
+    members,
     pool.some(({ id }) => !copies.has(id)),
   );
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { prepareAnalysis, reportAt } from "../analyze.ts";
 import { modeledDesign } from "./modeled-design.ts";
 
 const calls: readonly DesignEdge[] = [
@@ -57,7 +57,7 @@ test("an error's path counts diagram-only connections in its index", () => {
 
 test("modeledDesign returns its input if there are no diagram-only connections, and caches its result", () => {
   const design = designOf(calls);
-  expect(modeledDesign(design)).toBe(design);
+  expect(modeledDesign(design, catalog)).toBe(design);
   const withDiagramOnlyEdges = designOf([...calls, ...diagramOnlyEdges]);
-  expect(modeledDesign(withDiagramOnlyEdges)).toBe(modeledDesign(withDiagramOnlyEdges));
+  expect(modeledDesign(withDiagramOnlyEdges, catalog)).toBe(modeledDesign(withDiagramOnlyEdges, catalog));
 });

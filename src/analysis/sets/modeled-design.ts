@@ -1,0 +1,30 @@
+import type { Catalog } from "#src/core/component-api/kind.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import { readArrows } from "./read-arrows.ts";
+
+/** Returns the design without its shapes and display-only edges, which add no load, loops, or failures. */
+export const withoutDisplayOnly = memoize((design: Design): Design => {
+  const components = withoutShapes(design);
+  const edges = [...components.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
+  return edges.length === components.edges.size ? components : { ...components, edges: new Map(edges) };
+});
+
+const modeledDesigns = new WeakMap<Design, Design>();
+
+/** Returns the system that a design shows. The result is memoized, and is the input object if they don't differ. */
+export function modeledDesign(design: Design, catalog: Catalog): Design {
+  const modeled = modeledDesigns.get(design) ?? readArrows(withoutDisplayOnly(design), catalog);
+  modeledDesigns.set(design, modeled).set(modeled, modeled);
+  return modeled;
+}
+
+/** Maps the indices in error paths from the modeled design back to the full design. */
+export function remapErrorPaths(design: Design, catalog: Catalog, errors: readonly Problem[]): readonly Problem[] {
+  const remap = (_: string, table: "nodes" | "edges", index: string): string => {
+    const id = [...modeledDesign(design, catalog)[table].keys()][Number(index)];
+    return `$.${table}[${[...design[table].keys()].indexOf(id ?? "")}]`;
+  };
+  return errors.map((error) => ({ ...error, path: error.path.replace(/^\$\.(nodes|edges)\[(\d+)\]/, remap) }));
+}
