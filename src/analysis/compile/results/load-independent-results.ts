@@ -85,7 +85,7 @@ function blockingCausesOf(saturationLoads: readonly SaturationLoad[]): LoadIndep
   const byNode = keyBy(saturationLoads, (entry) => entry.node);
   return new Map(
     saturationLoads.flatMap((entry) =>
-      entry.blockedBy === null ? [] : [[entry.node, { node: findRootCause(entry, byNode).node, edge: entry.edge }]],
+      entry.blockedBy.length === 0 ? [] : [[entry.node, { node: findRootCause(entry, byNode).node, edge: entry.edge }]],
     ),
   );
 }

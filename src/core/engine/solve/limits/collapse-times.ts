@@ -39,7 +39,7 @@ export function collapseTimes(
   const prepareNode = (node: number): ((load: number) => number | null) => {
     const saturation = saturationLoads.find((entry) => entry.node === node);
     // A caller that blocks on a saturated callee only shares the callee's storm.
-    if (saturation === undefined || saturation.blockedBy !== null) return () => null;
+    if (saturation === undefined || saturation.blockedBy.length > 0) return () => null;
     const system = saturation.station === null ? null : retriedQueues(prepared, idle(), saturation, safeguards);
     if (system === null) return () => null;
     if (system.traffic.length === 0) return () => Number.POSITIVE_INFINITY;

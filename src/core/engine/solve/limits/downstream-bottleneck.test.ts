@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findDownstreamBottleneck, sortByRootCause } from "./downstream-bottleneck.ts";
+import { findDownstreamBottlenecks, sortByRootCause } from "./downstream-bottleneck.ts";
 import type { SaturationLoad } from "./saturation-loads.ts";
 
 const downstream = [
@@ -7,20 +7,20 @@ const downstream = [
   { station: 5, load: 1 },
 ];
 
-it("findDownstreamBottleneck blames the first downstream station to saturate, unless the caller saturates sooner", () => {
-  expect(findDownstreamBottleneck(0.95, { load: 2, downstream })).toBe(5);
-  expect(findDownstreamBottleneck(0.95, { load: 0.98, downstream })).toBeNull();
-  expect(findDownstreamBottleneck(0.95, { load: 2, downstream: [] })).toBeNull();
+it("findDownstreamBottlenecks blames the first downstream station to saturate, unless the caller saturates sooner", () => {
+  expect(findDownstreamBottlenecks(0.95, { load: 2, downstream })).toEqual([5]);
+  expect(findDownstreamBottlenecks(0.95, { load: 0.98, downstream })).toEqual([]);
+  expect(findDownstreamBottlenecks(0.95, { load: 2, downstream: [] })).toEqual([]);
 });
 
-it("findDownstreamBottleneck ignores a downstream station below the utilization target", () => {
-  expect(findDownstreamBottleneck(0.69, { load: 2, downstream })).toBeNull();
-  expect(findDownstreamBottleneck(0.71, { load: 2, downstream })).toBe(5);
+it("findDownstreamBottlenecks ignores a downstream station below the utilization target", () => {
+  expect(findDownstreamBottlenecks(0.69, { load: 2, downstream })).toEqual([]);
+  expect(findDownstreamBottlenecks(0.71, { load: 2, downstream })).toEqual([5]);
 });
 
-const saturatesAt = (node: number, load: number, culprit: number | null = null): SaturationLoad => ({
+const saturatesAt = (node: number, load: number, ...blockedBy: number[]): SaturationLoad => ({
   ...{ node, load, edge: null, station: node },
-  blockedBy: culprit,
+  blockedBy,
 });
 
 it("sortByRootCause puts the end of a blocking chain first, at the load where its first caller saturates", () => {
@@ -40,4 +40,18 @@ it("sortByRootCause puts the end of a blocking chain first, at the load where it
 
 it("sortByRootCause keeps all components that block each other in a cycle", () => {
   expect(sortByRootCause([saturatesAt(1, 0.9, 2), saturatesAt(2, 0.95, 1)]).map(({ node }) => node)).toHaveLength(2);
+});
+
+it("findDownstreamBottlenecks blames every station that ties to saturate first", () => {
+  const tied = [...downstream, { station: 6, load: 1 + 1e-13 }];
+  expect(findDownstreamBottlenecks(0.95, { load: 2, downstream: tied })).toEqual([5, 6]);
+});
+
+it("sortByRootCause gives a caller's load to the end of each of its blocking chains", () => {
+  const callers = [saturatesAt(1, 0.9, 2, 3), saturatesAt(2, 0.95, 4), saturatesAt(3, 0.95, 5)];
+  const order = sortByRootCause([...callers, saturatesAt(4, 1), saturatesAt(5, 1)]);
+  expect(order.slice(0, 2).map(({ node, load }) => [node, load])).toEqual([
+    [4, 0.9],
+    [5, 0.9],
+  ]);
 });

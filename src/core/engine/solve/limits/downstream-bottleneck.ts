@@ -1,4 +1,6 @@
 import { keyBy, minOf } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SaturationLoad } from "./saturation-loads.ts";
 
 /** Above this utilization, queueing delay grows faster than load and slows callers down. */
@@ -15,19 +17,24 @@ export interface UncontendedLimits {
   readonly downstream: readonly { readonly station: number; readonly load: number }[];
 }
 
+/** Rounds a load so that loads that differ only by a rounding error tie. */
+export function roundForTies(load: number): number {
+  return roundToDigits(load, 9);
+}
+
 /**
- * Returns the callee that causes a blocking station to saturate at `load`, or null if the station itself is the
- * bottleneck. Only the first callee to saturate qualifies. It must be heavily utilized at `load`, and saturate before
- * the caller would without queueing. More servers at the caller then don't help.
+ * Returns the callees that cause a blocking station to saturate at `load`, or none if the station itself is the
+ * bottleneck. Only those that tie to saturate first qualify. They must be heavily utilized at `load`, and saturate
+ * before the caller would without queueing. More servers at the caller then don't help.
  */
-export function findDownstreamBottleneck(
+export function findDownstreamBottlenecks(
   load: number,
   { load: ownLoad, downstream }: UncontendedLimits,
-): number | null {
-  let first: { readonly station: number; readonly load: number } | null = null;
-  for (const other of downstream) if (first === null || other.load < first.load) first = other;
-  if (first === null || first.load >= ownLoad || load < UTILIZATION_TARGET * first.load) return null;
-  return first.station;
+): readonly number[] {
+  const lowest = minOf(downstream, (other) => other.load, Number.POSITIVE_INFINITY);
+  if (lowest >= ownLoad || load < UTILIZATION_TARGET * lowest) return [];
+  const tied = downstream.filter((other) => roundForTies(other.load) === roundForTies(lowest));
+  return tied.map(({ station }) => station);
 }
 
 /**
@@ -45,16 +52,18 @@ export function saturationUpperBound(
 }
 
 /**
- * Sorts saturation loads so that a root cause precedes the nodes that block on it. The root cause takes the lowest load
+ * Sorts saturation loads so that a root cause precedes the nodes that block on it. Each root cause takes the lowest load
  * among them, so the loads stay sorted.
  */
 export function sortByRootCause(saturationLoads: readonly SaturationLoad[]): readonly SaturationLoad[] {
   const byNode = keyBy(saturationLoads, (entry) => entry.node);
   const earliestLoad = new Map<number, number>();
   for (const entry of saturationLoads) {
-    const rootCause = findRootCause(entry, byNode);
-    if (rootCause !== entry)
-      earliestLoad.set(rootCause.node, Math.min(earliestLoad.get(rootCause.node) ?? rootCause.load, entry.load));
+    for (const cause of findRootCauses(entry, byNode)) {
+      if (cause === entry) continue;
+      const causeLoad = earliestLoad.get(cause.node) ?? cause.load;
+      earliestLoad.set(cause.node, Math.min(causeLoad, entry.load));
+    }
   }
   const causeLoadOf = (entry: SaturationLoad): number =>
     earliestLoad.get(findRootCause(entry, byNode).node) ?? entry.load;
@@ -68,15 +77,23 @@ export function sortByRootCause(saturationLoads: readonly SaturationLoad[]): rea
     );
 }
 
-/** Follows the chain of blocking calls to its root cause. Returns `entry` if it isn't blocked by another node. */
+/** Returns the end of every chain of blocking calls. Returns `entry` if it isn't blocked by another node. */
+function findRootCauses(entry: SaturationLoad, byNode: ReadonlyMap<number, SaturationLoad>): readonly SaturationLoad[] {
+  const blockersOf = ({ blockedBy }: SaturationLoad): readonly SaturationLoad[] =>
+    blockedBy.flatMap((node) => byNode.get(node) ?? []);
+  const reached = [...reachableFrom([entry], blockersOf)];
+  const causes = reached.filter((other) => blockersOf(other).length === 0);
+  // Nodes that block each other in a cycle have no end.
+  return causes.length > 0 ? causes : [findRootCause(entry, byNode)];
+}
+
+/** Returns the one root cause that reports name, by following each node's first blocker. */
 export function findRootCause(entry: SaturationLoad, byNode: ReadonlyMap<number, SaturationLoad>): SaturationLoad {
   const seen = new Set<number>();
   let rootCause = entry;
-  while (rootCause.blockedBy !== null && !seen.has(rootCause.node)) {
+  while (!seen.has(rootCause.node)) {
     seen.add(rootCause.node);
-    const next = byNode.get(rootCause.blockedBy);
-    if (next === undefined) break;
-    rootCause = next;
+    rootCause = byNode.get(rootCause.blockedBy[0] ?? -1) ?? rootCause;
   }
   return rootCause;
 }
