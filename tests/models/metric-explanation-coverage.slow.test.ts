@@ -87,6 +87,7 @@ const ignoredPaths = [
   /(^|\.)exactness\.typicalErrorPercent$/,
   // No view links these numbers to an explanation.
   /^nodes\[\]\.importance\./,
+  /^edges\[\]\.primaryDemandPerSecond$/,
   /\.cutSets\[\]\.(copies\[\]\.)?probability$/,
   /\.closed\.(throughputPerSecond|bounds\.(balancedJob|asymptotic\.(responseMs|throughputPerSecond\.least)))/,
   /^nodes\[\]\.(offeredUtilization|unclippedUtilization|(completed|requests)PerSecond|cache\.(weighedR|r)eadsPerSecond)$/,

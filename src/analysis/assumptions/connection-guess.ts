@@ -7,6 +7,7 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { demandAtTarget } from "#src/core/results/demand-at-target.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -117,7 +118,7 @@ export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeRe
         ? "Carries no traffic"
         : report === undefined
           ? ""
-          : `${target} receives ${formatRateOf(report.demandPerSecond)} from ${source}`,
+          : `${target} receives ${formatRateOf(demandAtTarget(report))} from ${source}`,
     alternatives: alternativesTo(design, edge, values),
   };
 }

@@ -1,4 +1,5 @@
-import { edgeCallRate, edgeFailureRate } from "#src/analysis/compile/results/edge-reports.ts";
+import { demandAt } from "#src/analysis/compile/demand.ts";
+import { edgeCallRate, edgeFailureRate, edgeRatesByReceiver } from "#src/analysis/compile/results/edge-reports.ts";
 import { unbufferedSendsOf } from "#src/analysis/compile/results/unbuffered-sends.ts";
 import { addTo, descending } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -49,16 +50,15 @@ export function computeLoadImpact(
 /** Finds the calls that fall back, go unanswered, or get lost more often during an outage. */
 export function computeCallImpact(
   baseline: Baseline,
-  { compiled, solution }: SettledCascade,
+  cascade: SettledCascade,
 ): Pick<Consequence, "fallbacks" | "goneWithout" | "dropped"> {
-  const [fallbacks, goneWithout, dropped] = [
-    new Map<string, number>(),
-    new Map<string, number>(),
-    new Map<string, number>(),
-  ];
+  const { compiled, solution } = cascade;
+  const fallbacks = addedFallbackRates(baseline, cascade);
+  const goneWithout = new Map<string, number>();
+  const dropped = new Map<string, number>();
   const unbuffered = new Set(unbufferedSendsOf(compiled).map((call) => compiled.model.calls[call]?.edge));
   const whole = baseline.analysis.compiled;
-  for (const { edge, index, source, target, condition, optional } of compiled.resolved.edges) {
+  for (const { edge, index, source, target, optional } of compiled.resolved.edges) {
     function add(
       rates: Map<string, number>,
       increase: number,
@@ -68,7 +68,6 @@ export function computeCallImpact(
     }
     const before = itemById(baseline.report.edges, edge.id);
     const [calls, failures] = [edgeCallRate(compiled, solution, index), edgeFailureRate(compiled, solution, index)];
-    if (condition === "fallback") add(fallbacks, calls - (before?.demandPerSecond ?? 0));
     // An optional publish loses a message. Other optional calls are expendable, and a failed cache read is a miss.
     if (unbuffered.has(index) && (!optional || target.kind.role === "broker"))
       add(dropped, failures - edgeFailureRate(whole, baseline.solution, whole.model.edgeIds.indexOf(edge.id)), calls);
@@ -76,4 +75,21 @@ export function computeCallImpact(
   }
   const listOf = (rates: Map<string, number>) => [...rates].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
   return { fallbacks: listOf(fallbacks), goneWithout: listOf(goneWithout), dropped: listOf(dropped) };
+}
+
+/** Returns the extra fallback calls per second that each component gets, by node ID. */
+function addedFallbackRates(baseline: Baseline, { compiled, solution }: SettledCascade): Map<string, number> {
+  const added = new Map<string, number>();
+  const whole = baseline.analysis.compiled;
+  for (const edge of compiled.resolved.edges) {
+    const usualEdge = edge.condition === "fallback" && whole.resolved.edges[whole.model.edgeIds.indexOf(edge.edge.id)];
+    if (!usualEdge) continue;
+    const usual = edgeRatesByReceiver(whole, demandAt(baseline.analysis, baseline.load), usualEdge);
+    const traffic = baseline.nodes.get(edge.source.node.id)?.demandPerSecond ?? 0;
+    for (const [node, rate] of edgeRatesByReceiver(compiled, solution, edge)) {
+      const increase = rate - (usual.get(node) ?? 0);
+      if (increase > minTrafficFraction * traffic) addTo(added, node, increase);
+    }
+  }
+  return added;
 }

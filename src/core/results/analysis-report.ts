@@ -311,6 +311,8 @@ export interface EdgeReport {
   readonly id: string;
   /** The call rate if nothing ran short. Views show this one, so that connections add up to their cards. */
   readonly demandPerSecond: number;
+  /** Set if drawn replicas of the target serve some of those calls. Read it with `demandAtTarget`. */
+  readonly primaryDemandPerSecond?: number;
   /** The calls that are made with today's capacity. */
   readonly callsPerSecond: number;
   readonly exactness?: Accuracy;

@@ -1,4 +1,5 @@
 import type { CallBytes } from "#src/core/design/call-bytes.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
@@ -12,7 +13,7 @@ import type {
   NodeReport,
 } from "#src/core/results/analysis-report.ts";
 import { componentState } from "#src/core/results/component-state.ts";
-import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -20,6 +21,7 @@ import { serverDemandOf } from "../demand.ts";
 import { poolNeverQueues, transmissionMs } from "../link/edge-stations.ts";
 import { effectiveMode, payloadSizeOf, payloadsOf } from "../resolve/batches.ts";
 import { conditionFor, followsRoutes } from "../resolve/call-conditions.ts";
+import { readReplicasOver } from "../resolve/replica-reads.ts";
 import type { CallCondition, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import type { Costs } from "./cost/monthly-costs.ts";
 import type { SolvedDesign } from "./solved-design.ts";
@@ -112,6 +114,27 @@ export function edgeCallRate(
   });
 }
 
+/** Splits an edge's attempts per second by the component that gets them: its target, or a drawn replica of it. */
+export function edgeRatesByReceiver(
+  compiled: CompiledDesign,
+  rates: RequestRates,
+  edge: ResolvedEdge,
+): ReadonlyMap<string, number> {
+  const { model, resolved } = compiled;
+  const { id } = edge.target.node;
+  const hasDrawnReplica = readReplicasOver(resolved, edge).some(({ node }) => ownerId(node.id) !== id);
+  if (!hasDrawnReplica) return new Map([[id, edgeCallRate(compiled, rates, edge.index)]]);
+  const received = new Map([[id, 0]]);
+  for (const [index, call] of model.calls.entries()) {
+    const callee = model.routines[call.routine];
+    // A routine on the caller's side of the edge only passes the call on.
+    if (call.edge !== edge.index || callee?.edge !== null) continue;
+    const receiver = ownerId(model.nodeIds[callee.node] ?? id);
+    addTo(received, receiver, rates.calls[index]?.attemptsPerSecond ?? 0);
+  }
+  return received;
+}
+
 /** Payloads per second on an edge. Counts each call in a round trip and each record in a batch. */
 export function edgePayloadRate(
   compiled: CompiledDesign,
@@ -154,9 +177,11 @@ export function edgeReports(solved: SolvedDesign, costs: Costs, withExactness: b
       link === null || bytesPerSecond === 0
         ? undefined
         : bytesPerSecond / edgePayloadRate(compiled, demand, edge.index);
+    const received = edgeRatesByReceiver(compiled, demand, edge);
     return {
       id: edge.edge.id,
       demandPerSecond: edgeCallRate(compiled, demand, edge.index),
+      ...(received.size > 1 && { primaryDemandPerSecond: received.get(edge.target.node.id) ?? 0 }),
       callsPerSecond,
       ...(exactness !== undefined && { exactness }),
       bytesPerSecond,

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { demandAtTarget } from "#src/core/results/demand-at-target.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { countsQueries } from "#src/core/results/loads-report.ts";
 import { findById, sumBy } from "#src/core/util/collections.ts";
@@ -14,9 +15,9 @@ export function hasScatteredReads({ data }: Pick<HeadlineReport, "data">, id: st
   return accesses.some(({ node, shardsAsked }) => node === id && shardsAsked > 1);
 }
 
-/** Returns the demand over the connections to a node. */
+/** Returns the demand that a node gets over its connections. */
 export function sentTo(design: Design, { edges }: Pick<HeadlineReport, "edges">, id: string): number {
-  return sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? edge.demandPerSecond : 0));
+  return sumBy(edges, (edge) => (design.edges.get(edge.id)?.target === id ? demandAtTarget(edge) : 0));
 }
 
 /** Gives the queries behind the requests on a card. Empty if each request is one query. */
