@@ -12,6 +12,7 @@ import { withMachineLimits } from "./link/machine-limits.ts";
 import { withProxyCalls, withProxySettings } from "./link/proxy-edges.ts";
 import { withRehashedKeys } from "./link/rehashed-keys.ts";
 import { withRetriedRoutesPinned } from "./link/retried-routes.ts";
+import { detectedFailures } from "./link/undetected-failures.ts";
 import { readRates } from "./read-rates.ts";
 import { findEdgeErrors } from "./resolve/edge-errors.ts";
 import { Loops } from "./resolve/loops.ts";
@@ -61,7 +62,7 @@ function compileModeled(
   );
   const skewed = withKeySkew(cached, (candidate) => link(candidate, state, "analysis"));
   const resolved = skewed === null ? cached : withNodes(skewed);
-  const moved = withRehashedKeys(resolved, state);
+  const moved = withRehashedKeys(resolved, detectedFailures(resolved, state));
   const rehashed = moved === null ? resolved : withNodes(moved);
   const metered = withVendorQuotas(rehashed, design, withNodes, (candidate) => link(candidate, state, "analysis"));
   const emptyFallbacks = emptyFallbacksOf(metered, catalog);

@@ -35,6 +35,11 @@ export interface ScenarioState {
   readonly errorRatio: ReadonlyMap<string, number>;
   /** IDs of the edges that drop all calls. */
   readonly cutEdges: ReadonlySet<string>;
+  /**
+   * The edges to down nodes that a caller still uses, by edge ID. Each value is the calls that fail as a multiple of
+   * the edge's usual calls: below 1 with retries, and above 1 if the routing policy favors an idle target.
+   */
+  readonly undetectedEdges?: ReadonlyMap<string, number>;
   /** Multiplier that the scenario applied to each journey's rate or user count, by journey ID. */
   readonly trafficFactors?: ReadonlyMap<string, number>;
   /**
@@ -226,6 +231,7 @@ export function applyEffects(
     instancesLeft,
     errorRatio,
     cutEdges,
+    ...(state.undetectedEdges && { undetectedEdges: state.undetectedEdges }),
     ...(state.scales && { scales: state.scales }),
     ...(state.relief && { relief: state.relief }),
     ...(trafficFactors.size > 0 && { trafficFactors }),

@@ -1,6 +1,7 @@
 import { countAt, replacedAfterMs } from "#src/analysis/compile/auto-count-scaling.ts";
 import { isTargetedBy, type ScenarioState } from "#src/analysis/compile/scenario.ts";
-import { detectionTimes, failoverTimes, type NodeTimes, stateAfter } from "#src/analysis/what-if/assess-outage.ts";
+import { failoverTimes, type NodeTimes, stateAfter } from "#src/analysis/what-if/assess-outage.ts";
+import { type Detections, undetectedCopies, undetectedInstances } from "#src/analysis/what-if/detection-times.ts";
 import { settleCascade, withFailures } from "#src/analysis/what-if/settle-cascade.ts";
 import { type Variant, type VariantBase, variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
@@ -69,7 +70,13 @@ export function* stagesOf(
       return fleet?.isAssumed ? countAt(fleet.starting, failedAtMs, fleet.from) : steadyCountOf(rest, id);
     };
     const lost = lostInstances(rest, state, active, failedAtMs, runningOf);
-    const checks = detectionTimes(rest.analysis, during.value, lost);
+    const checks = [
+      ...undetectedInstances(rest.analysis, during.value, lost),
+      ...undetectedCopies(rest.analysis, during.value),
+    ];
+    // If a node fails over first, that ends its errors.
+    const isAwaited = ([id, ms]: Detections[number]): boolean =>
+      !failovers.some(([node, failoverMs]) => node === id && failoverMs <= ms);
     const switches = [...failovers, ...checks]
       .map(([, ms]) => failedAtMs + ms)
       .concat(lost.map(({ untilMs }) => untilMs));
@@ -85,7 +92,7 @@ export function* stagesOf(
         endMs: untilMs,
         variant: settleCascade(variant, base.catalog)?.variant ?? during.value,
         failovers: finished,
-        undetected: undetected.map(([id, ms]) => [id, ms]),
+        undetected: undetected.filter(isAwaited).map(([id, ms]) => [id, ms]),
         lost: lost.filter((each) => untilMs <= each.untilMs),
         isTransient: untilMs < endMs,
       });

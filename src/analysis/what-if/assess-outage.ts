@@ -1,18 +1,16 @@
-import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { maxInstancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { zonesDownIn } from "#src/analysis/compile/resolve/zone-losses.ts";
 import { unitsIn } from "#src/analysis/compile/resolve/zone-placement.ts";
 import { findReplicaFailover } from "#src/analysis/compile/results/availability/replica-failovers.ts";
 import { isTargetedBy, type ScenarioState } from "#src/analysis/compile/scenario.ts";
 import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
-import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { findById, sumBy, unique } from "#src/core/util/collections.ts";
 import { computeBacklogs } from "./backlogs.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
 import { computeDataLoss } from "./data-loss.ts";
+import { type Detections, undetectedCopies, undetectedInstances } from "./detection-times.ts";
 import {
   affectedJourneys,
   computeJourneyImpacts,
@@ -33,7 +31,6 @@ import type {
 import { isWorse } from "./outcome-change.ts";
 import { computeRecoveryDelay, longestOf } from "./recovery-delay.ts";
 import { type SettledCascade, settleCascade, withFailures } from "./settle-cascade.ts";
-import { undetectedErrorRate } from "./undetected-error-rate.ts";
 import { evaluateEffects, type Variant } from "./variant.ts";
 import { waitsFor } from "./waits-for.ts";
 
@@ -121,7 +118,7 @@ export function assessOutage(
     delay: failoverDelay,
     interruption,
   } = phasesUntil(sortedTimes(failovers).slice(mergesFailovers ? -1 : 0));
-  const checks = lasting === null ? [] : requestDetectionTimes(baseline, lasting.variant);
+  const checks = requestDetectionTimes(baseline, variant, lasting?.variant);
   const detectionMs = sortedTimes(checks).at(-1);
   const transition =
     countsUndetected && detectionMs && phasesUntil(sortedTimes([...failovers, ...checks]), checks).interruption;
@@ -190,10 +187,12 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
 }
 
 /** Returns how long requests go to newly failed instances. A failed consumer only delays messages. */
-function requestDetectionTimes({ analysis }: Baseline, variant: Variant): Detections {
-  return detectionTimes(analysis, variant).filter(([id]) =>
-    waitsFor(variant.analysis, variant.compiled.model.journeyIds, id),
-  );
+function requestDetectionTimes({ analysis }: Baseline, initial: Variant, lasting: Variant | undefined): Detections {
+  const awaitedIn = (state: Variant["analysis"], checks: Detections): Detections =>
+    checks.filter(([id]) => waitsFor(state, state.compiled.model.journeyIds, id));
+  const instances = lasting === undefined ? [] : awaitedIn(lasting.analysis, undetectedInstances(analysis, lasting));
+  // No journey reaches a failed copy after its router detects it.
+  return [...instances, ...awaitedIn(analysis, undetectedCopies(analysis, initial))];
 }
 
 function sortedTimes(times: readonly (NodeTimes | Detections)[number][]): readonly number[] {
@@ -248,20 +247,29 @@ function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number |
 }
 
 export type NodeTimes = readonly (readonly [node: string, ms: number])[];
-/** `errorRatio` is the fraction of calls to the node that fail until then. */
-type Detections = readonly (readonly [node: string, ms: number, errorRatio: number])[];
 
 /**
  * Returns the failures that remain after the `finished` failovers. The model gives a promoted replica the same capacity
  * as its primary. The failed instances of an `undetected` node still get their share of its requests.
  */
 export function stateAfter(state: ScenarioState, finished: NodeTimes, undetected: Detections): Partial<ScenarioState> {
-  const misrouted = undetected.map(([id, , ratio]) => [id, ratio] as const);
+  const misrouted = new Map<string, number>();
+  const undetectedEdges = new Map<string, number>();
+  for (const [id, , ratio, edge] of undetected) {
+    if (edge === undefined) misrouted.set(id, ratio);
+    else undetectedEdges.set(edge, ratio);
+  }
   const errorRatio = new Map([...misrouted, ...state.errorRatio]);
   const down = new Set(state.down);
   const [failedInstances, instancesLeft] = [new Map(state.failedInstances), new Map(state.instancesLeft)];
   for (const [id] of finished) for (const failures of [down, failedInstances, instancesLeft]) failures.delete(id);
-  return { down, errorRatio, instancesLeft, ...(state.failedInstances && { failedInstances }) };
+  return {
+    down,
+    errorRatio,
+    instancesLeft,
+    ...(state.failedInstances && { failedInstances }),
+    ...(undetectedEdges.size > 0 && { undetectedEdges }),
+  };
 }
 
 /**
@@ -296,40 +304,6 @@ export function failoverTimes(
           (state.down.has(id) ? findReplicaFailover(resolved, node, state.down)?.afterMs : undefined));
     return ms === undefined ? [] : [[id, ms]];
   });
-}
-
-/**
- * Returns how long routers keep using each node's newly failed instances, unless their retries hide nearly every error.
- * @param autoscaled the failures of the nodes whose count at that time differs from the design's
- */
-export function detectionTimes(
-  before: PreparedAnalysis,
-  variant: Variant,
-  autoscaled: readonly { readonly node: string; readonly count: number; readonly running: number }[] = [],
-): Detections {
-  const { resolved, model, state } = variant.compiled;
-  const found = new Map<string, Detections[number]>();
-  for (const call of model.calls) {
-    const { edge, retries, proxy } = call;
-    const { source, target, edge: record } = resolved.edges[edge] ?? {};
-    const id = target?.node.id ?? "";
-    const [left, fleet] = [state.instancesLeft.get(id), autoscaled.find(({ node }) => node === id)];
-    if (!source || !target || !record || (left ?? fleet) === undefined) continue;
-    if (state.failedInstances?.has(id) || before.compiled.state.instancesLeft.has(id)) continue;
-    // The analytic solver wraps some proxy calls around a plain call on the same edge.
-    if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
-    const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
-    if (ms === 0) continue;
-    const total = fleet?.running ?? maxInstancesOf(target) / Number(left);
-    const lost = fleet ? fleet.count / total : 1 - Number(left);
-    const failed = undetectedErrorRate(variant, call, lost * total, total);
-    if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;
-    // The solver repeats a call that retries any error, so each attempt gets the root of the error rate.
-    const ratio = !proxy || proxy.retryOn === "any" ? failed ** (1 / (1 + retries)) : failed;
-    const [, longestMs = 0, highest = 0] = found.get(id) ?? [];
-    found.set(id, [id, Math.max(ms, longestMs), Math.max(ratio, highest)]);
-  }
-  return [...found.values()];
 }
 
 /** Returns the time until a standby or a replica replaces a node's failed machines, if one can. */

@@ -1,5 +1,5 @@
 import { onlyFailedFraction } from "#src/analysis/compile/link/upstreams.ts";
-import type { CallSite } from "#src/core/engine/model/analysis-model.ts";
+import type { CallSite, Station } from "#src/core/engine/model/analysis-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { bisect } from "#src/core/util/numbers.ts";
 import type { Variant } from "./variant.ts";
@@ -9,18 +9,32 @@ const reconnectDelayMs = 1000;
 /** Mean active requests above a failed instance's at which a healthy one stops getting more. Fitted to simulation. */
 const tieMargin = 0.75;
 
+/** The edges to the copies that are still up, by index, and how their router picks one. */
+interface RemainingCopies {
+  readonly edges: readonly number[];
+  readonly policy: Station["dispatch"];
+}
+
 /**
  * Returns the fraction of an edge's calls that fail until its source detects `failed` of `total` instances.
  *
  * An instance that refuses connections has few active requests, so a load-aware policy favors it. Little's law gives
  * the mean active requests per instance. They depend on the error rate, so the result is a fixed point.
+ * @param copies set if the instances belong to several nodes
  */
-export function undetectedErrorRate(variant: Variant, site: CallSite, failed: number, total: number): number {
-  const { edge, proxy } = site;
+export function undetectedErrorRate(
+  variant: Variant,
+  site: CallSite,
+  failed: number,
+  total: number,
+  copies?: RemainingCopies,
+): number {
+  const { proxy } = site;
+  const edges = copies?.edges ?? [site.edge];
   const policy = proxy ?? ({ retries: site.retries, retryTarget: "any" } as const);
   const { model, resolved, stationOfNode } = variant.compiled;
-  const station = stationOfNode[resolved.edges[edge]?.target.index ?? -1] ?? -1;
-  const dispatch = model.stations[station]?.dispatch;
+  const station = stationOfNode[resolved.edges[edges[0] ?? -1]?.target.index ?? -1] ?? -1;
+  const dispatch = copies?.policy ?? model.stations[station]?.dispatch;
   const isLoadAware = dispatch === "least-connections" || dispatch === "power-of-two";
   if (!isLoadAware || failed >= total) return onlyFailedFraction(policy, failed, total);
   const { retries, retryTarget } = policy;
@@ -31,7 +45,7 @@ export function undetectedErrorRate(variant: Variant, site: CallSite, failed: nu
   const { meanServiceMs = 0, meanWaitMs } = stations[station] ?? {};
   let [activeIfServed, activeIfRefused] = [0, 0];
   for (const [index, call] of model.calls.entries()) {
-    if (call.edge !== edge || (proxy && !call.proxy)) continue;
+    if (!edges.includes(call.edge) || (proxy && !call.proxy)) continue;
     const perMs = (calls[index]?.attemptsPerSecond ?? 0) / 1000;
     // The solution's queueing delay is for the load after detection, which is higher.
     const unqueuedMs = (routines[call.routine]?.distribution?.meanMs ?? 0) - (meanWaitMs ?? 0);

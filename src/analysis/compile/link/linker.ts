@@ -52,6 +52,7 @@ import { addRateLimit, limitProgram, type RateLimitRef } from "./rate-limits.ts"
 import { type Visit, withShardLoads } from "./shard-loads.ts";
 import { findSharedCoreUsage } from "./shared-cores.ts";
 import { pinEdges, planTransactions, routeToServer, withConnections } from "./transactions.ts";
+import { withUndetectedFailures } from "./undetected-failures.ts";
 import { visitContext } from "./visit-context.ts";
 import { requestOverEdge, requestVariantKey, type VisitRequest } from "./visit-request.ts";
 
@@ -248,7 +249,8 @@ export function linkDesign(
       { outcome, request },
       plan,
     );
-    const visit = node.kind.visit(node.rawSettings, context) ?? sequenceOf([]);
+    const handler = node.kind.visit(node.rawSettings, context) ?? sequenceOf([]);
+    const visit = withUndetectedFailures(handler, state, plan, request, callSites);
     const isDown = state.down.has(node.node.id) || request.keys?.unavailableAt === node.index;
     const errorRate = isDown ? 1 : (state.errorRatio.get(node.node.id) ?? 0);
     if (errorRate === 1) return { op: "reject", probability: 1 };
