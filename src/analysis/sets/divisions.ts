@@ -100,12 +100,18 @@ const divided = /^(?:v\d+|high|low)$/;
 function sortOf(call: Arrow, members: readonly Box[], picksOne: boolean): NodeSet["sort"] {
   const { kind } = call.target;
   if (kind.role === "replica") return "replicas";
-  if (picksOne || groupOf(call) !== null) return "copies";
+  if (picksOne || groupOf(call) !== null || replicateToEachOther(members)) return "copies";
   if (kind.id === "cache") return "caches";
   if (!isStateless(kind)) return "shards";
   const isDivided = (member: Box): boolean =>
     isShard(kind, wordsOf(member)) || [...wordsOf(member)].some((word) => divided.test(word));
   return members.some(isDivided) || new Set(members.map(backendsOf)).size > 1 ? "shards" : "copies";
+}
+
+function replicateToEachOther(members: readonly Box[]): boolean {
+  const isReplication = ({ edge, source, target }: Arrow): boolean =>
+    edge.settings?.["mode"] === "replication" && members.includes(source) && members.includes(target);
+  return members.every(({ incoming, outgoing }) => incoming.some(isReplication) || outgoing.some(isReplication));
 }
 
 /** Copies reach the same databases, through services with the same names. */

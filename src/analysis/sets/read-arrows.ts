@@ -5,7 +5,7 @@ import { filterKeys, keyBy, mapValues, sumBy } from "#src/core/util/collections.
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type Arrow, type Box, drawingOf, isLeftOpen, isShare, upstreamOf } from "./drawing.ts";
 import { findMisleadingArrows } from "./misleading-arrows.ts";
-import { findShardLabels, shardsInBox, withLabelSettings } from "./shard-labels.ts";
+import { findShardLabels, leadsToShards, shardsInBox, withLabelSettings } from "./shard-labels.ts";
 
 /**
  * Reads the usual pictures of shards, replicas, and standbys as the systems that they show. It keeps every ID, and
@@ -40,7 +40,8 @@ function withTrueDirections(design: Design, catalog: Catalog): Design {
 }
 
 /** A label sends each request to one shard, without a network hop of its own. Percentages become its weights. */
-function shardShares({ node, outgoing }: Box): readonly DesignEdge[] {
+function shardShares({ node, outgoing: all }: Box): readonly DesignEdge[] {
+  const outgoing = all.filter(leadsToShards);
   const shardsAt = (arrow: Arrow): number => shardsInBox(node.settings ?? {}, outgoing.indexOf(arrow), outgoing.length);
   const unmarked = outgoing.filter((arrow) => statedShareOf(arrow) === null);
   const remainder = Math.max(0, 1 - sumBy(outgoing, (arrow) => statedShareOf(arrow) ?? 0));

@@ -9,23 +9,38 @@ import { isShard } from "./peer-key.ts";
 export const labelRule = "database";
 
 /**
- * Finds each database that points only at shards. It's their label: it names the whole, and has no machines of its own.
- * Returns the IDs of the shards by the label's ID.
+ * Finds each database that points at shards, and sends at most a change stream elsewhere. It's their label: it names
+ * the whole, and has no machines of its own. Returns the IDs of the shards by the label's ID.
  */
 export const findShardLabels = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, readonly string[]> => {
-  const labels = [...drawingOf(design, catalog).boxes.values()].filter(isLabel);
-  return new Map(labels.map(({ node, outgoing }) => [node.id, unique(outgoing.map(({ edge }) => edge.target))]));
+  const labels = new Map<string, readonly string[]>();
+  for (const box of drawingOf(design, catalog).boxes.values()) {
+    if (box.kind.role !== "store" || !box.outgoing.some(leadsToShards) || isShard(box.kind, wordsOf(box))) continue;
+    if (!box.outgoing.every((arrow) => leadsToShards(arrow) || isChangeStream(arrow))) continue;
+    const shards = box.outgoing.filter(leadsToShards).flatMap(({ target }) => shardsAt(target));
+    labels.set(box.node.id, unique(shards.map(({ node }) => node.id)));
+  }
+  return labels;
 });
 
-function isLabel(box: Box): boolean {
-  const { kind, outgoing } = box;
-  if (kind.role !== "store" || outgoing.length === 0) return false;
-  return outgoing.every(leadsToShard) && !isShard(kind, wordsOf(box));
+export function leadsToShards({ edge, target }: Arrow): boolean {
+  if (shardsAt(target).length === 0) return false;
+  return isLeftOpen(edge, ["mode", "condition"]) && (isLeftOpen(edge, ["calls"]) || isShare(edge));
 }
 
-function leadsToShard({ edge, target }: Arrow): boolean {
-  if (target.kind.role !== "store" || !isShard(target.kind, wordsOf(target))) return false;
-  return isLeftOpen(edge, ["mode", "condition"]) && (isLeftOpen(edge, ["calls"]) || isShare(edge));
+/** Returns the box if it's a shard, or the stores behind it if it's a shard router. */
+function shardsAt(box: Box): readonly Box[] {
+  const isStore = ({ kind }: Box): boolean => kind.role === "store";
+  if (box.kind.id === "shard-router") return box.outgoing.map(({ target }) => target).filter(isStore);
+  return isStore(box) && isShard(box.kind, wordsOf(box)) ? [box] : [];
+}
+
+/** A new connection has no mode until inference guesses one. */
+function isChangeStream({ edge, target }: Arrow): boolean {
+  const mode = edge.settings?.["mode"];
+  return (
+    target.kind.role !== "replica" && (mode === "asynchronous" || (mode === undefined && edge.guessed !== undefined))
+  );
 }
 
 /** These settings describe how a database is divided, which the drawing shows. */

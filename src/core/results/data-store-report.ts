@@ -73,6 +73,7 @@ export interface ShardReport {
 
 /** Results for data that's sharded across a router's targets or a data store's instances. */
 export interface ShardingReport {
+  /** The router or the sharded store. If callers connect to drawn shards directly, it's the first of them. */
   readonly node: string;
   readonly shards: number;
   /** True if each instance has every key, as in a search index whose queries ask one node. They're replicas then. */

@@ -2,10 +2,10 @@ import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
-import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { dataNodesBehind, entitiesAt, siblingShards } from "../resolve/holder-nodes.ts";
-import { primaryOf } from "../resolve/replica-reads.ts";
+import { primaryOf, replicasOf } from "../resolve/replica-reads.ts";
 import { outgoingEdges, type ResolvedDesign, type ResolvedNode } from "../resolve/resolved-design.ts";
 import { hotShareOf, keyRangesOf, shardKeyAt } from "../resolve/shard-access.ts";
 import { shardsBehind } from "../resolve/shard-routes.ts";
@@ -13,7 +13,7 @@ import { type VisitWork, workOfVisits } from "./shard-loads.ts";
 
 /**
  * Sets `hotShare` on the stores and shard routers whose entities have a key with few values, or one that grows with
- * time. Returns null if there are none.
+ * time, and `keyShare` on such shards if a service calls them directly. Returns null if there are none.
  */
 export function withKeySkew(
   resolved: ResolvedDesign,
@@ -21,15 +21,25 @@ export function withKeySkew(
 ): readonly ResolvedNode[] | null {
   if (!hasSkewedKey(resolved.design)) return null;
   const visits = workOfVisits(link(resolved)).filter(({ routine }) => routine.isScatter !== true);
-  const nodes = resolved.nodes.map((node) => {
-    const set = node.kind.role === "router" ? drawnShards(resolved, node) : countedShards(resolved, node);
-    if (set === null || set.count <= 1) return node;
+  const hotShareIn = (set: ShardSet | null): number | undefined => {
+    if (set === null || set.count <= 1) return undefined;
     const own = visits.filter((visit) => set.stores.includes(visit.node));
     const hotShare =
       sumBy(own, (visit) => visit.work * hotShareOfVisit(resolved, visit, set)) / sumBy(own, ({ work }) => work);
-    return hotShare * set.count > 1 + 1e-9 ? { ...node, hotShare: Math.min(1, hotShare) } : node;
+    return hotShare * set.count > 1 + 1e-9 ? Math.min(1, hotShare) : undefined;
+  };
+  const keyShareOf = (node: ResolvedNode): number | undefined => {
+    const set = directShards(resolved, node);
+    const hotShare = hotShareIn(set);
+    if (set === null || hotShare === undefined) return undefined;
+    return node === set.stores[0] ? hotShare : (1 - hotShare) / (set.count - 1);
+  };
+  const nodes = resolved.nodes.map((node) => {
+    const shards = node.kind.role === "router" ? drawnShards(resolved, node) : countedShards(resolved, node);
+    const shares = definedFields({ hotShare: hotShareIn(shards), keyShare: keyShareOf(node) });
+    return hasKeys(shares) ? { ...node, ...shares } : node;
   });
-  return nodes.some(({ hotShare }) => hotShare !== undefined) ? nodes : null;
+  return nodes.some((node, index) => node !== resolved.nodes[index]) ? nodes : null;
 }
 
 function hasSkewedKey({ entities }: Design): boolean {
@@ -51,8 +61,22 @@ function drawnShards(resolved: ResolvedDesign, router: ResolvedNode): ShardSet |
   const edges = outgoingEdges(resolved, router);
   const shards = shardsBehind(edges);
   const hasWeights = edges.some(({ edge }) => edgeSettingsOf(edge).weight !== undefined);
-  if (shards === null || hasWeights || router.kind.hashedKeys(router.rawSettings) !== null) return null;
+  if (
+    shards === null ||
+    hasWeights ||
+    router.hotShare !== undefined ||
+    router.kind.hashedKeys(router.rawSettings) !== null
+  )
+    return null;
   return { stores: dataNodesBehind(resolved, router), count: shards.length, siblings: 1 };
+}
+
+/** Returns a store's set of shards and their replicas, if a caller picks one of them without a router. */
+function directShards(resolved: ResolvedDesign, node: ResolvedNode): ShardSet | null {
+  if (!resolved.incoming[node.index]?.some(({ setCall }) => setCall !== undefined)) return null;
+  const shards = node.kind.role === "store" ? siblingShards(resolved, node) : [];
+  const replicas = shards.flatMap((shard) => replicasOf(resolved, shard));
+  return { stores: [...shards, ...replicas], count: shards.length, siblings: 1 };
 }
 
 /** Returns null if the user set the database's skew. */

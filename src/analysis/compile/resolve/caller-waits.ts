@@ -16,5 +16,6 @@ export function callerWaits(
 ): boolean {
   if (batch > 1) return false;
   if (mode === "replication") return source.settings["replication"] === "synchronous";
-  return mode === "synchronous" || (target.kind.role === "broker" && !publishesLater.has(source.kind.role));
+  const isFromLog = publishesLater.has(source.kind.role) || source.isLabel === true;
+  return mode === "synchronous" || (target.kind.role === "broker" && !isFromLog);
 }

@@ -1,16 +1,15 @@
 import { instancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { hasMultiplePartitions } from "../resolve/partitions.ts";
-import { shardsBehind } from "../resolve/shard-routes.ts";
 
 /** A shard is hot at this multiple of the mean load. A good hash function stays below it. */
 export const hotShardFactor = 1.25;
 
 /** Returns the indices of the nodes that are or contain a hot shard, regardless of load. */
 export function findHotShards(compiled: CompiledDesign, prepared: PreparedModel): ReadonlySet<number> {
-  return new Set([...insideNodes(compiled), ...behindRouters(compiled, prepared)]);
+  return new Set([...insideNodes(compiled), ...amongDrawnShards(compiled, prepared)]);
 }
 
 function insideNodes(compiled: CompiledDesign): readonly number[] {
@@ -22,9 +21,12 @@ function insideNodes(compiled: CompiledDesign): readonly number[] {
     .map(({ node }) => node);
 }
 
-function behindRouters(compiled: CompiledDesign, prepared: PreparedModel): readonly number[] {
-  return compiled.resolved.outgoing.flatMap((edges) => {
-    const rates = (shardsBehind(edges) ?? []).map(({ primary, edges: connections }) => ({
+function amongDrawnShards(compiled: CompiledDesign, prepared: PreparedModel): readonly number[] {
+  const toShards = compiled.resolved.edges.filter(
+    ({ set, primary }) => set?.sort === "shards" && (primary.kind.role === "store" || primary.kind.role === "router"),
+  );
+  return [...groupBy(toShards, ({ set }) => set).values()].flatMap((edges) => {
+    const rates = [...groupBy(edges, ({ primary }) => primary)].map(([primary, connections]) => ({
       node: primary.index,
       // Divide by the instance count, because an edge to a node with several shards carries the traffic of all of them.
       rate:

@@ -18,11 +18,12 @@ export function guessBackgroundCall(visit: Visit, edge: SketchEdge): void {
 }
 
 export function isChangeStream({ source, target }: SketchEdge): boolean {
+  if (source.shards.length > 0) return !source.shards.includes(target.record.id) && target.kind !== "shard-router";
   const isBackingStore =
     target.kind === "block-storage" ||
     target.kind === "file-storage" ||
     (source.kind === "data-warehouse" && target.kind === "object-storage");
-  return isStore(source) && !isBackingStore && !source.isLabel;
+  return isStore(source) && !isBackingStore;
 }
 
 const starting = tokenize("start trigger schedule enqueue kick launch");

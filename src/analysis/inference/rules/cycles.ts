@@ -26,7 +26,7 @@ export function guessReplies(sketch: Sketch): void {
     else if (repeatsMiss(edge)) guessDrawnOnly(edge, "cache-aside");
     else if (
       source.role === "store" &&
-      !source.isLabel &&
+      source.shards.length === 0 &&
       isSameDatabase(source.kind, target.kind) &&
       edge.values.get("drawnOnly") !== true
     ) {

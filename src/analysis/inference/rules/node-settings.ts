@@ -5,11 +5,11 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { replicaSetting } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { hasKeys, unique } from "#src/core/util/collections.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
-import { areInDifferentRegions, isBackingKind, isReplication, type SketchNode } from "../sketch.ts";
+import { areInDifferentRegions, isBackingKind, isReplication, labelOf, type SketchNode } from "../sketch.ts";
 import { guessFromConnections, guessFromName, guessHitRatio, settingsOf } from "./product-guesses.ts";
 import { isAuthorizer } from "./serving-nodes.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
@@ -45,11 +45,11 @@ function connectionGuesses(node: SketchNode) {
 
 /** Returns the settings that a shard gets from the database above it. */
 function labelSettings(shard: SketchNode): Settings {
-  const label = shard.incoming.find(({ source }) => source.isLabel)?.source;
+  const label = labelOf(shard);
   const kind = catalog.get(shard.kind);
   if (label === undefined || kind === undefined) return {};
-  const shards = unique(label.outgoing.map(({ target }) => target));
-  return settingsFromLabel(completeNode(label).settings ?? {}, kind, shards.indexOf(shard), shards.length);
+  const { shards } = label;
+  return settingsFromLabel(completeNode(label).settings ?? {}, kind, shards.indexOf(shard.record.id), shards.length);
 }
 
 function withGuesses(

@@ -13,6 +13,7 @@ import {
   isBackingKind,
   isReplication,
   isStore,
+  labelOf,
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
@@ -92,7 +93,7 @@ function inheritedSettings(replica: SketchNode): Settings | null {
   const configured = userSettings(replica.record);
   const isSized = [...sizeSettings, "concurrency", "hosting"].some((key) => key in configured);
   const keys = hasConfiguredCapacity(configured) ? ["hosting"] : isSized ? softwareSettings : deploymentSettings;
-  const label = primary.incoming.find(({ source }) => source.isLabel)?.source;
+  const label = labelOf(primary);
   const settings = { ...(label && settingsOf(label)), ...settingsOf(primary) };
   return filterKeys(settings, (key) => keys.includes(key));
 }

@@ -1,7 +1,7 @@
 import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
 import { unqueuedTraffic } from "#src/analysis/compile/read-rates.ts";
 import { edgesForJourney } from "#src/analysis/compile/resolve/call-conditions.ts";
-import { entitiesAt } from "#src/analysis/compile/resolve/holder-nodes.ts";
+import { entitiesAt, siblingShards } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { instancesOf, outgoingEdges } from "#src/analysis/compile/resolve/resolved-design.ts";
@@ -15,6 +15,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { movedByModulo, movedOnRing } from "#src/core/engine/sizing/key-rebalancing.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
 import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { isRouted } from "../../resolve/routing-fractions.ts";
 import type { OperationRates } from "../operation-rates.ts";
 import { residenceDistribution } from "../residence-distribution.ts";
 import { stationResultOf } from "../solved-design.ts";
@@ -23,18 +24,27 @@ import { type ShardContext, shardReports } from "./shard-reports.ts";
 const dataRoles = new Set(["store", "cache"]);
 
 /**
- * Reports each set of shards: the targets of a key-based router, or the instances of a data store that has no such
- * router.
+ * Reports each set of shards: the targets of a key-based router, drawn shards that are called directly, or the instances
+ * of a data store that is neither.
  */
 export function shardingReports(context: ShardContext, rates: OperationRates): readonly ShardingReport[] {
-  const { nodes, outgoing } = context.compiled.resolved;
+  const { resolved } = context.compiled;
+  const { nodes, outgoing } = resolved;
   const routed = new Set<number>();
   const behindRouters = nodes.flatMap((node) => {
     const placement = placementOf(node);
     if (placement === null) return [];
-    const targets = unique((outgoing[node.index] ?? []).map(({ primary }) => primary));
+    const calls = (outgoing[node.index] ?? []).filter((edge) => !node.isLabel || isRouted(edge));
+    const targets = unique(calls.map(({ primary }) => primary));
     if (targets.length === 0 || !targets.every(({ kind }) => dataRoles.has(kind.role))) return [];
     for (const target of targets) routed.add(target.index);
+    return reportShardSet(context, rates, { node, targets, placement });
+  });
+  const calledDirectly = nodes.flatMap((node) => {
+    const targets = node.kind.role === "store" ? siblingShards(resolved, node) : [];
+    if (targets.length < 2 || targets.some(({ index }) => routed.has(index))) return [];
+    for (const target of targets) routed.add(target.index);
+    const placement = node.kind.data(node.rawSettings)?.keyPlacement ?? "slots";
     return reportShardSet(context, rates, { node, targets, placement });
   });
   const inStores = nodes.flatMap((node) => {
@@ -43,7 +53,7 @@ export function shardingReports(context: ShardContext, rates: OperationRates): r
     if (routed.has(node.index)) return [];
     return reportShardSet(context, rates, { node, targets: [node], placement: data.keyPlacement });
   });
-  return [...behindRouters, ...inStores];
+  return [...behindRouters, ...calledDirectly, ...inStores];
 }
 
 /** Returns null if the node doesn't route by key. */
