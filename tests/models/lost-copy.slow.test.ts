@@ -118,3 +118,10 @@ test("drawn servers have the availability of counted ones", () => {
     Number(solve(behind("load balancer", targets)).report.journeys[0]?.availability);
   expect(availabilityOf(threeServers)).toBeCloseTo(availabilityOf("server x3"), 12);
 });
+
+test("the answer leads with the health checks if the remaining copy scales out before its queue fills", () => {
+  const state = solve(sketchFrom("users 10k/s -> lb -> server 1, server 2"));
+  const effects = [{ ...down("server-1"), forMs: 3_600_000 }];
+  const answer = runToEnd(answerQuestion(state, { type: "failure", effects }));
+  expect(answer.ok && answer.value.result).toMatch(/^For 1\smin, 50% of requests fail/);
+});

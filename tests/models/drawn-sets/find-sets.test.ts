@@ -85,7 +85,7 @@ describe("a database above its shards", () => {
   });
 
   it("follows a connection whose mode the user set", () => {
-    expect(ratesTo("postgres; postgres -> shard 1: async, writes; postgres -> shard 2: async, writes")).toEqual([
+    expect(ratesTo("postgres; postgres -> shard 1: async; postgres -> shard 2: async")).toEqual([
       100, 100,
     ]);
   });

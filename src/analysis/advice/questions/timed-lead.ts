@@ -2,7 +2,11 @@ import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
-import { describeDownJourneys, describeOutageImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
+import {
+  countErrors,
+  describeDownJourneys,
+  describeOutageImpact,
+} from "#src/analysis/what-if/describe-journey-impact.ts";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "#src/analysis/what-if/outcome-change.ts";
@@ -116,9 +120,13 @@ function quoteOutage(
     const steadyCount = (addedFailuresPerSecond(outage) * durationMs) / 1000;
     const isQueued = isBacklogged(outage.after) || slowRequests > 0;
     const isAbsorbed = isQueued && failedRequests + 1 < steadyCount / 2;
-    if (isAbsorbed && failedRequests <= 1) return null;
-    const condition = isAbsorbed ? "once queues are full, " : "";
-    return { text: describeOutageImpact(design, outage), condition, phase: "lasting" };
+    // The timeline's steps can add a few percent to the errors of the brief phase.
+    const briefCount = brief === null ? 0 : 1.05 * countErrors(brief);
+    if (!isAbsorbed || failedRequests > 1 + briefCount) {
+      const condition = isAbsorbed ? "once queues are full, " : "";
+      return { text: describeOutageImpact(design, outage), condition, phase: "lasting" };
+    }
+    if (failedRequests <= 1) return null;
   }
   if (brief === null) return null;
   const time = duration(Math.min(durationMs, brief.lastsMs));
