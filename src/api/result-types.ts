@@ -111,6 +111,7 @@ export interface Analysis {
       | "replica"
       | "failover"
       | "targets"
+      | "set"
       | "traits"
       | "connection-traits"
       | "journey-traits";

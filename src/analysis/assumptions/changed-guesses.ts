@@ -9,6 +9,7 @@ import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { componentGuesses } from "./component-guesses.ts";
 import { formatGuessedTraffic, guessedTraffic } from "./guessed-traffic.ts";
+import { modeledEdgeOf } from "./modeled-edge.ts";
 import { rateGuesses } from "./rate-guesses.ts";
 
 /**
@@ -42,7 +43,9 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
     const journeys = (traffic().get(edge.source) ?? []).filter(
       ({ id, route }) => route || !edited.journeys.get(id)?.route,
     );
-    if (journeys.every((journey) => sameJson(effectOn(old, journey), effectOn(edge, journey)))) return [];
+    const oldModeled = modeledEdgeOf(edited, old);
+    const modeled = modeledEdgeOf(after, edge);
+    if (journeys.every((journey) => sameJson(effectOn(oldModeled, journey), effectOn(modeled, journey)))) return [];
     const label = formatGuessedTraffic(after, guessedTraffic(after, edge, undefined)) || "every request";
     return { subject: connectionName(after, edge), label };
   };

@@ -1,4 +1,6 @@
+import { catalog } from "#library/catalog.ts";
 import { createSketch, type SketchNode } from "#src/analysis/inference/sketch.ts";
+import { findMisleadingArrows } from "#src/analysis/sets/misleading-arrows.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
 
@@ -21,7 +23,8 @@ export function callsAt({ edges }: Design, end: "source" | "target", id: string)
 
 /** Returns a component and its outgoing calls as the inference rules see them. */
 export function sketchCaller(design: Design, id: string): SketchNode | undefined {
-  const edges = callsAt(design, "source", id);
+  const { heartbeats } = findMisleadingArrows(design, catalog);
+  const edges = callsAt(design, "source", id).filter((edge) => !heartbeats.has(edge.id));
   const nodes = lookUpAll(design.nodes, [id, ...edges.map(({ target }) => target)]);
   const neighbors = {
     nodes: indexById(nodes),

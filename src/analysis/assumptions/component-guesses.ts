@@ -3,12 +3,13 @@ import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { namedKind } from "#src/analysis/inference/rules/node-types.ts";
 import { isBackingKind } from "#src/analysis/inference/sketch.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
+import { findShardLabels, labelRule } from "#src/analysis/sets/shard-labels.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { findHostedModels } from "#src/core/component-api/models/find-hosted-model.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { filterKeys, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate, hasKeys, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { callsAt } from "./component-connections.ts";
@@ -41,7 +42,40 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
         : (topologyText(subject, node, values) ?? behaviorText(subject, kind, values));
     guesses.push({ type, record: node.id, subject, rules: [type], values, ...text });
   }
-  return guesses;
+  return withInheritedSettings(design, node, kind, guesses);
+}
+
+/** Adds the settings that a shard gets from the database above it to its "product" guess. */
+function withInheritedSettings(
+  design: Design,
+  node: DesignNode,
+  kind: ComponentKind,
+  guesses: readonly Guess[],
+): readonly Guess[] {
+  const values = filterKeys(node.settings ?? {}, (key) => node.guessed?.[key] === labelRule);
+  if (!hasKeys(values)) return guesses;
+  const subject = nodeName(design, node.id);
+  const database = databaseNameOf(design, node.id);
+  const own = guesses.find(({ type }) => type === "product");
+  const inherited: Guess = {
+    type: "product",
+    record: node.id,
+    subject,
+    question: `Which settings does ${subject} use?`,
+    label: joinNonEmpty([own?.label, `settings of ${database}`], ", "),
+    values: { ...own?.values, ...values },
+    rules: [...(own?.rules ?? []), labelRule],
+    reason: joinNonEmpty([own?.reason, `Guessed because ${subject} is a shard of ${database}.`], " "),
+    effect: formatSettings(kind, { ...own?.values, ...values }),
+    alternatives: [],
+  };
+  return [...guesses.filter((guess) => guess !== own), inherited];
+}
+
+/** Names the database that is a shard's label. */
+export function databaseNameOf(design: Design, shardId: string): string {
+  const [labelId = ""] = [...findShardLabels(design, catalog)].find(([, shards]) => shards.includes(shardId)) ?? [];
+  return nodeName(design, labelId);
 }
 
 /** Returns the names of the node's callees (for "source") or callers (for "target"). */

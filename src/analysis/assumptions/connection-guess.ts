@@ -16,6 +16,7 @@ import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 import type { TrafficRule } from "./guessed-traffic.ts";
 import { cacheOf, formatGuessedTraffic, type GuessedValue, guessedTraffic } from "./guessed-traffic.ts";
+import { heartbeatRule, modeledEdgeOf, setShareKeys } from "./modeled-edge.ts";
 
 interface Facts {
   readonly source: string;
@@ -31,6 +32,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   label: ({ source, target, label }) => `the connection from ${source} to ${target} is labeled “${label}”`,
   replication: ({ source, target }) => `${source} and ${target} are databases of the same type`,
   reply: ({ source, target }) => `${target} calls ${source}, so this looks like the response`,
+  heartbeat: ({ source, target }) => `${source} and ${target} are redundant peers, so this looks like a heartbeat`,
   "cache-aside": ({ source, target }) => `the callers of ${source} read ${target} themselves on a miss`,
   platform: ({ target }) => `${target} manages the system and serves no requests`,
   loop: ({ source, target }) => `the call from ${source} to ${target} closes a loop that would never end`,
@@ -51,7 +53,8 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   earlier: ({ source }) => `the earlier journeys at ${source} keep their services if you add another`,
   check: ({ target }) => `checking a token or session in ${target} doesn't change it`,
   remainder: ({ source }) => `the percentages at ${source} don't add up to 100%`,
-  primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
+  primary: ({ source, target, value }) =>
+    value === "read" ? `${target} leads only to read replicas` : `${source} also calls a read replica of ${target}`,
   "read-path": ({ source, target }) => `${source} sends its writes to a broker, which leaves the reads for ${target}`,
   replica: ({ source, target }) => `${source} handles only writes, and ${target} accepts only reads`,
   "separate-cache": ({ source, target }) =>
@@ -83,8 +86,10 @@ function isKnownRule(rule: string): rule is TrafficRule {
   return Object.hasOwn(reasons, rule);
 }
 
-export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeReport | undefined): Guess | null {
-  const guesses = guessedTraffic(design, edge, report);
+export function connectionGuess(design: Design, stored: DesignEdge, report: EdgeReport | undefined): Guess | null {
+  const edge = modeledEdgeOf(design, stored);
+  const shares = setShareKeys(design, edge);
+  const guesses = guessedTraffic(design, stored, report).filter(({ key }) => !shares.includes(key));
   if (guesses.length === 0) return null;
   const [source, target] = [nodeName(design, edge.source), nodeName(design, edge.target)];
   const cache = cacheOf(edge, report);
@@ -130,7 +135,7 @@ function roleOf({ nodes }: Design, id: string): string | undefined {
 /** Returns the other calls from the edge's source to components with this role. */
 function callees(design: Design, edge: DesignEdge, role: string | undefined): readonly DesignEdge[] {
   return callsAt(design, "source", edge.source).filter(
-    (other) => other !== edge && roleOf(design, other.target) === role,
+    (other) => other.id !== edge.id && roleOf(design, other.target) === role,
   );
 }
 
@@ -174,6 +179,8 @@ function journeyAlternatives(design: Design, edge: DesignEdge, guessed: Settings
 }
 
 function alternativesTo(design: Design, edge: DesignEdge, guessed: Settings): readonly Alternative[] {
+  if (edge.guessed?.["drawnOnly"] === heartbeatRule)
+    return [{ label: "a separate call", values: { mode: "synchronous" } }];
   if ("drawnOnly" in guessed) return [{ label: "a separate call", values: { drawnOnly: false } }];
   const alternatives = journeyAlternatives(design, edge, guessed);
   // The router's other connections name their journeys, so a filter on reads or writes would attract none of them.
@@ -187,7 +194,8 @@ function alternativesTo(design: Design, edge: DesignEdge, guessed: Settings): re
     "calls" in guessed || (guessed["condition"] ?? "always") !== condition;
   const isRouted = "condition" in guessed || "calls" in guessed || "weight" in guessed;
   if (isConditionOpen && isRouted) {
-    const all = "weight" in guessed || peersOf(design, edge).length > 0 ? "reads and writes" : "every request";
+    const isShared = "weight" in guessed || peersOf(design, edge).length > 0 || setShareKeys(design, edge).length > 0;
+    const all = isShared ? "reads and writes" : "every request";
     if (isOther("always")) offer(all, { condition: "always", ...once });
     const isStore = ["store", "replica"].includes(roleOf(design, edge.target) ?? "");
     if (isStore && guessed["condition"] !== "miss" && callees(design, edge, "cache").length > 0)

@@ -1,17 +1,21 @@
-import { kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withMixes } from "#src/analysis/inference/rules/read-write-split.ts";
 import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
+import { isLeftOpen } from "#src/analysis/sets/drawing.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import { type CommandResult, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setSettings, setTraits } from "#src/core/design/commands/setting-commands.ts";
-import type { Command, Design, DesignEdge, Settings } from "#src/core/design/document.ts";
-import { confirmGuesses } from "#src/core/design/guesses.ts";
+import type { Command, Design, DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
+import { confirmGuesses, isGuessed, rateKeys, userSettings } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { hasKeys, lookUpAll } from "#src/core/util/collections.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { excluding, filterKeys, hasKeys, lookUpAll } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type GuessKey, guessTableOf, isTraitGuess } from "./guess.ts";
+import { modeledEdgeOf, setShareKeys } from "./modeled-edge.ts";
 import { findSingleRate, mixes } from "./rate-guesses.ts";
 
 export interface Decision extends GuessKey {
@@ -36,21 +40,60 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
     } else if (type === "connection" && edge !== undefined) {
       // Write the guessed values to the edge, because an inferred "on cache miss" condition isn't in its settings yet.
       const { drawnOnly, ...settings } = values;
-      const stored = drawnOnly === undefined ? { ...edge, settings: { ...edge.settings, ...settings } } : edge;
-      edges.set(record, confirmGuesses(stored, trafficKeys(stored)));
+      const confirmed = confirmModeled(design, edge, trafficKeys(design, edge));
+      const written = { ...confirmed, settings: { ...confirmed.settings, ...settings } };
+      edges.set(record, drawnOnly === undefined ? written : confirmed);
+    } else if (type === "set") {
+      for (const call of lookUpAll(edges, Object.keys(values)))
+        edges.set(call.id, confirmMember(design, call, values[call.id] ?? null));
     } else if (type === "targets") {
       for (const call of lookUpAll(edges, Object.keys(values)))
         edges.set(call.id, confirmGuesses(call, ["targetGroup"]));
-    } else if (node !== undefined) nodes.set(record, confirmGuesses(node, Object.keys(values)));
+    } else if (node !== undefined) {
+      // The model can derive a setting that an earlier release didn't store.
+      const derived = filterKeys(values, (key) => key !== "kind" && !sameJson(node.settings?.[key], values[key]));
+      const stored = hasKeys(derived) ? { ...node, settings: { ...node.settings, ...derived } } : node;
+      nodes.set(record, confirmGuesses(stored, Object.keys(values)));
+    }
   }
   let outcome: CommandResult = succeed(preserveTraffic(design, { ...design, nodes, edges, journeys }));
   for (const guess of guesses) if (outcome.ok && isTraitGuess(guess.type)) outcome = replaceGuess(outcome.value, guess);
   return outcome;
 };
 
-/** The target group belongs to the router's guess, so deciding on a connection leaves it open. */
-function trafficKeys({ guessed = {} }: Pick<DesignEdge, "guessed">): readonly string[] {
-  return Object.keys(guessed).filter((key) => key !== "targetGroup");
+/** The target group and a member's share belong to other guesses, so deciding on a connection leaves them open. */
+function trafficKeys(design: Design, edge: DesignEdge): readonly string[] {
+  const modeled = modeledEdgeOf(design, edge);
+  return excluding(Object.keys(modeled.guessed ?? {}), ["targetGroup", ...setShareKeys(design, modeled)]);
+}
+
+/** Makes the values that the model uses for these keys explicit, and never a stored guess that it overrides. */
+function confirmModeled(design: Design, edge: DesignEdge, keys: readonly string[]): DesignEdge {
+  const modeled = modeledEdgeOf(design, edge);
+  if (modeled === edge || modeled.drawnOnly === true) return confirmGuesses(modeled, keys);
+  const values = filterKeys(modeled.settings ?? {}, (key) => keys.includes(key));
+  return withValues(edge, values);
+}
+
+function withValues(edge: DesignEdge, values: Settings): DesignEdge {
+  return confirmGuesses({ ...edge, settings: { ...edge.settings, ...values } }, Object.keys(values));
+}
+
+/** A target group confirms copies. No setting says "shards", so their shares confirm them. */
+function confirmMember(design: Design, edge: DesignEdge, targetGroup: JsonValue): DesignEdge {
+  if (targetGroup !== null) return withValues(edge, { targetGroup });
+  if (!isLeftOpen(edge, rateKeys)) return edge;
+  const shares = ["calls", "weight"].filter((key) => isGuessed(modeledEdgeOf(design, edge), key));
+  if (shares.length > 0) return confirmModeled(design, withReadFilter(design, edge), shares);
+  const weight = modeledDesign(design, catalog).edges.get(edge.id)?.settings?.["weight"] ?? 1;
+  return withValues(edge, { weight });
+}
+
+/** An explicit percentage is a share of all requests, but a replica's guessed one is a share of the reads. */
+function withReadFilter(design: Design, edge: DesignEdge): DesignEdge {
+  const isUnfiltered = edge.settings?.["condition"] === undefined && edge.settings?.["operation"] === undefined;
+  const isToReplica = kindOfNode(design, catalog, edge.target)?.role === "replica";
+  return isUnfiltered && isToReplica ? withValues(edge, { condition: "read" }) : edge;
 }
 
 function confirmAll<Item extends Pick<DesignEdge, "guessed">>(record: Item): Item {
@@ -65,13 +108,16 @@ function preserveTraffic(before: Design, accepted: Design): Design {
   let current = accepted;
   for (let round = 0; round < maxRounds; round += 1) {
     const inferred = updateGuesses(before, current);
-    const changed = [...current.edges.values()].filter((edge) => {
-      const after = inferred.edges.get(edge.id);
-      const isSame = sameJson(after?.settings, edge.settings) && after?.drawnOnly === edge.drawnOnly;
-      return !isSame && hasKeys(edge.guessed ?? {});
+    const pinned = [...current.edges.values()].flatMap((edge) => {
+      const { settings = {}, guessed = {}, drawnOnly } = modeledEdgeOf(before, before.edges.get(edge.id) ?? edge);
+      const after = modeledEdgeOf(inferred, inferred.edges.get(edge.id) ?? edge);
+      const expected = { ...settings, ...userSettings(edge) };
+      const isSame = sameJson(after.settings ?? {}, expected) && after.drawnOnly === drawnOnly;
+      const open = Object.keys(guessed).filter((key) => !Object.hasOwn(userSettings(edge), key));
+      return isSame || open.length === 0 ? [] : confirmModeled(before, edge, open);
     });
-    if (changed.length === 0) return inferred;
-    current = withEdges(current, changed.map(confirmAll));
+    if (pinned.length === 0) return inferred;
+    current = withEdges(current, pinned);
   }
   return updateGuesses(before, current);
 }
@@ -87,7 +133,7 @@ export const replaceGuess: Command<Decision> = (design, { type, record, values }
   const outcome =
     type === "rate"
       ? replaceMix(design, record, values)
-      : type === "targets"
+      : type === "targets" || type === "set"
         ? replaceTargetGroups(design, values)
         : replaceComponent(design, record, values);
   return outcome.ok ? succeed(updateGuesses(design, outcome.value)) : outcome;
@@ -95,8 +141,8 @@ export const replaceGuess: Command<Decision> = (design, { type, record, values }
 
 function replaceTargetGroups(design: Design, groups: Settings): CommandResult {
   let outcome: CommandResult = succeed(design);
-  for (const [id, targetGroup] of Object.entries(groups))
-    if (outcome.ok) outcome = storeValues(outcome.value, id, { targetGroup });
+  for (const [id, group] of Object.entries(groups))
+    if (outcome.ok) outcome = setEdgeSetting(outcome.value, { id, key: "targetGroup", value: group ?? undefined });
   return outcome;
 }
 
@@ -126,9 +172,10 @@ function replaceTraffic(design: Design, id: string, values: Settings): CommandRe
   let outcome = storeValues(preservePeerSplit(design, id, values), id, values);
   for (let round = 0; outcome.ok && round < maxRounds; round += 1) {
     const inferred = updateGuesses(design, outcome.value);
-    const { guessed = {}, settings = {} } = inferred.edges.get(id) ?? {};
-    const reguessed = trafficKeys({ guessed }).flatMap((key) => {
-      const value = neutral[key] ?? settings[key];
+    const edge = inferred.edges.get(id);
+    if (edge === undefined) return succeed(inferred);
+    const reguessed = trafficKeys(inferred, edge).flatMap((key) => {
+      const value = neutral[key] ?? edge.settings?.[key];
       return value === undefined ? [] : [[key, value] as const];
     });
     if (reguessed.length === 0) return succeed(inferred);
@@ -143,10 +190,10 @@ function replaceTraffic(design: Design, id: string, values: Settings): CommandRe
  */
 function preservePeerSplit(design: Design, id: string, { calls }: Settings): Design {
   const edge = design.edges.get(id);
-  if (edge?.guessed?.["calls"] !== "split" || calls === 1) return design;
-  const peers = [...design.edges.values()].filter(
-    ({ source, guessed }) => source === edge.source && guessed?.["calls"] === "split",
-  );
+  const isSplit = (call: DesignEdge): boolean =>
+    call.guessed?.["calls"] === "split" && trafficKeys(design, call).includes("calls");
+  if (edge === undefined || !isSplit(edge) || calls === 1) return design;
+  const peers = [...design.edges.values()].filter((peer) => peer.source === edge.source && isSplit(peer));
   return withEdges(
     design,
     peers.map((peer) => confirmGuesses(peer, ["calls"])),

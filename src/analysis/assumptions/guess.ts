@@ -15,6 +15,7 @@ export interface GuessKey {
     | "replica"
     | "failover"
     | "targets"
+    | "set"
     | (typeof traitGuessTypes)[keyof typeof traitGuessTypes];
   readonly record: string;
 }
@@ -23,8 +24,8 @@ export interface Alternative {
   readonly label: string;
   /**
    * The settings to store if the user picks this alternative. Special keys: `drawnOnly` and `kind` set fields of the
-   * edge or node, and `mix` splits a rate into reads and writes. For "targets", the keys are edge IDs, and for
-   * traits, they are trait IDs.
+   * edge or node, and `mix` splits a rate into reads and writes. For "targets" and "set", the keys are edge IDs,
+   * and the values are target groups, or null for none. For traits, the keys are trait IDs.
    */
   readonly values: Settings;
 }

@@ -11,8 +11,9 @@ import { type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { callsAt } from "./component-connections.ts";
+import { type heartbeatRule, modeledEdgeOf, standbyRule } from "./modeled-edge.ts";
 
-export type TrafficRule = Exclude<EdgeRule, "push" | "targets">;
+export type TrafficRule = Exclude<EdgeRule, "push" | "targets"> | typeof heartbeatRule;
 
 export interface GuessedValue {
   readonly key: string;
@@ -45,7 +46,7 @@ export function guessedTraffic(
   stored: DesignEdge,
   report: EdgeReport | undefined,
 ): readonly GuessedValue[] {
-  const { edge, isRouted } = routedEdgeOf(design, stored);
+  const { edge, isRouted } = routedEdgeOf(design, modeledEdgeOf(design, stored));
   const { guessed, settings = {}, drawnOnly } = edge;
   if (guessed === undefined) return [];
   return keys.flatMap((key): readonly GuessedValue[] => {
@@ -115,6 +116,7 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
       if (rule === "remainder") return "total isn't 100%";
       return rule === "schedule" ? "scheduled" : formatCalls(design, value);
     case "weight":
+      if (rule === standbyRule) return "standby";
       if (rule === unmarkedRule) return "shares the rest";
       return value === 1 && rule === "split" ? "even split" : formatPercent(Number(value));
     case "batch":

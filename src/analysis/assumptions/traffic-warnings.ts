@@ -42,7 +42,8 @@ export interface TrafficWarning extends Description {
 export function trafficWarnings(design: Design): readonly TrafficWarning[] {
   const problems = checkTraffic(design);
   const proposals = proposeConnections(design).filter(
-    (proposal) => isWorthWarning(proposal) && !problems.some(({ node }) => node.record === proposal.target.record),
+    (proposal) =>
+      isWorthWarning(proposal) && !problems.some(({ node }) => node.record.id === proposal.target.record.id),
   );
   const warnings = problems.flatMap((problem): TrafficWarning[] => {
     const { check, node, edges } = problem;

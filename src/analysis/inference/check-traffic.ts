@@ -1,4 +1,6 @@
+import { catalog } from "#library/catalog.ts";
 import { messageBrokerKinds } from "#library/families.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
@@ -86,7 +88,7 @@ const checks = [
 /** Checks that a design's traffic is plausible as a whole, whether it's explicit or guessed. It needs no solve. */
 export function checkTraffic(design: Design): readonly TrafficProblem[] {
   const journeys = [...design.journeys.values()];
-  const { nodes } = createSketch(design, journeys, { keepsGuesses: true });
+  const { nodes } = createSketch(modeledDesign(design, catalog), journeys, { keepsGuesses: true });
   const traffic = traceFlows(nodes, journeys);
   return [...nodes.values()].flatMap((node) => {
     const flows = traffic.get(node);
@@ -98,7 +100,8 @@ export function checkTraffic(design: Design): readonly TrafficProblem[] {
 /** Returns the journeys that reach each component, by its ID. */
 export function journeysByNode(design: Design): ReadonlyMap<string, readonly Journey[]> {
   const journeys = [...design.journeys.values()];
-  const traffic = traceFlows(createSketch(design, journeys, { keepsGuesses: true }).nodes, journeys);
+  const { nodes } = createSketch(modeledDesign(design, catalog), journeys, { keepsGuesses: true });
+  const traffic = traceFlows(nodes, journeys);
   return new Map([...traffic].map(([{ record }, flows]) => [record.id, unique(flows.map(({ journey }) => journey))]));
 }
 

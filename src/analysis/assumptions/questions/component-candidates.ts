@@ -51,7 +51,7 @@ export function componentCandidates(
 
 /** Calls and hit ratios have their own questions, which need no trial, and a product's name is no open decision. */
 function needsTrials({ type, values }: Guess): boolean {
-  return !["connection", "targets", "product"].includes(type) && !("hitRatio" in values);
+  return !["connection", "targets", "set", "product"].includes(type) && !("hitRatio" in values);
 }
 
 function aboutNode(type: Candidate["type"], node: string): Pick<Candidate, "id" | "type" | "nodes" | "edges"> {

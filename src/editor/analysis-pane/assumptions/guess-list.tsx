@@ -1,7 +1,9 @@
 import { ChevronDown } from "lucide-react";
 import { type ReactElement, useMemo, useRef, useState } from "react";
+import { catalog } from "#library/catalog.ts";
 import { acceptGuesses, replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
 import { type Guess, guessId, guessTableOf } from "#src/analysis/assumptions/guess.ts";
+import { findSets } from "#src/analysis/sets/find-sets.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
@@ -30,13 +32,16 @@ export function GuessList({ guesses }: { readonly guesses: readonly Guess[] }): 
 
 /** Pointing at the row or focusing it highlights the guess on the canvas. */
 function GuessRow({ guess }: { readonly guess: Guess }): ReactElement {
-  const { type, record, subject, label, reason, alternatives } = guess;
+  const { type, record, subject, label, effect, reason, alternatives } = guess;
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const row = useRef<HTMLLIElement>(null);
   const [isActive, setActive] = useState(false);
   const outlined = useSession(({ design }) => (type === "rate" && design.journeys.get(record)?.source) || record);
-  useOutline(useMemo(() => (isActive ? [outlined] : undefined), [isActive, outlined]));
+  const members = useSession(({ design }) =>
+    isActive && type === "set" ? findSets(design, catalog).get(record)?.members : undefined,
+  );
+  useOutline(useMemo(() => (isActive ? (members ?? [outlined]) : undefined), [isActive, members, outlined]));
   function decision<Args>(text: string, verb: string, command: Command<Args>, args: Args): MenuEntry {
     const onSelect = (): void => {
       if (session.runOrNotify(`${verb} guess for ${subject}`, command, args)) focusSectionHeading(row.current);
@@ -65,7 +70,7 @@ function GuessRow({ guess }: { readonly guess: Guess }): ReactElement {
         <b>{isolateRtl(subject)}</b>
         {isReadOnly ? <span>{label}</span> : <Menu align="end" items={items} trigger={trigger} />}
       </div>
-      <PaneNote>{isolateRtl(reason)}</PaneNote>
+      <PaneNote>{isolateRtl(type === "set" ? `${effect}. ${reason}` : reason)}</PaneNote>
     </li>
   );
 }
