@@ -105,7 +105,9 @@ function plainAppearance(
 
 export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: CardInputs): CardAppearance {
   const { facts, metrics, reportFacts, isBottleneck = false } = inputs;
-  const sized = withoutReplacedStandbys(node, facts.drawnReaders);
+  if (facts.labeledShards !== undefined) return labelAppearance(node, kind, facts.labeledShards, metrics);
+  const modeled = facts.inherited ? { ...node, settings: { ...node.settings, ...facts.inherited } } : node;
+  const sized = withoutReplacedStandbys(modeled, facts.drawnReaders);
   const caption = cardCaption(sized, kind, inputs);
   const count = machineCount(sized, kind, metrics?.instances);
   const zoneCount = zoneSpread(sized, kind, facts.zoneCount, count);
@@ -141,6 +143,20 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   if (shards === undefined || loaded.status === null || !/^[\d,]+ shards/.test(card.caption)) return loaded;
   const prefix = hasHotShard(shards) ? "Hot:" : "Max";
   return { ...loaded, status: { ...loaded.status, prefix }, shardBars: shardBars(shards) };
+}
+
+/** A label has no machines of its own, so it shows only its traffic. */
+function labelAppearance(
+  node: DesignNode,
+  kind: ComponentKind,
+  shardCount: number,
+  metrics: NodeCanvasMetrics | undefined,
+): CardAppearance {
+  const caption = formatUnits(shardCount, "shard");
+  const card: CardAppearance = { ...plainAppearance(node, kind), caption, subtitle: caption, machineCount: 1 };
+  if (metrics === undefined) return card;
+  if (metrics.availability === 0) return downAppearance(card);
+  return { ...card, throughput: throughputMetric(metrics.demandPerSecond, "req") };
 }
 
 export function cardColors(

@@ -1,12 +1,14 @@
 import { drawnReaders } from "#src/analysis/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
+import { findShardLabels, labelRule } from "#src/analysis/sets/shard-labels.ts";
+import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { getOrCreate, mapValues, totalsBy } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate, hasKeys, mapValues, totalsBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 
 /** Facts for a card that depend on the rest of the design. */
@@ -21,6 +23,10 @@ export interface DesignFacts {
   readonly drawnReaders: number;
   /** The zones that the component, its primary, its region, or the design sets. */
   readonly zoneCount: number | null;
+  /** Set for a database that is only the label of this many shards. */
+  readonly labeledShards?: number;
+  /** The settings that a shard gets from its label. */
+  readonly inherited?: Settings;
 }
 
 const defaultFacts: DesignFacts = {
@@ -38,15 +44,15 @@ export function designFactsOf(design: Design, catalog: Catalog, id: string): Des
 }
 
 const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> => {
-  const { nodes, edges, journeys } = design;
+  const { nodes, edges, journeys } = modeledDesign(design, catalog);
+  const labels = findShardLabels(design, catalog);
   const roleOf = (id: string) => kindOfNode({ nodes }, catalog, id)?.role;
   const journeyCounts = totalsBy([...journeys.values()], ({ source }) => source);
   const hasOnlyBrokerCallers = new Map<string, boolean>();
   const replicationRoles = new Map<string, "primary" | "replica">();
   const zonesOfPrimary = new Map<string, unknown>();
   for (const edge of edges.values()) {
-    const { source, target, drawnOnly } = edge;
-    if (drawnOnly === true) continue;
+    const { source, target } = edge;
     hasOnlyBrokerCallers.set(target, roleOf(source) === "broker" && hasOnlyBrokerCallers.get(target) !== false);
     if (edgeSettingsOf(edge).mode !== "replication" && roleOf(target) !== "replica") continue;
     zonesOfPrimary.set(target, nodes.get(source)?.settings?.["zones"]);
@@ -56,15 +62,18 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
   const factsOf = (node: DesignNode): DesignFacts => {
     const { id, settings } = node;
     const isConsumer = roleOf(id) === "server" && hasOnlyBrokerCallers.get(id) === true;
+    const shards = labels.get(id);
+    const inherited = filterKeys(settings ?? {}, (key) => node.guessed?.[key] === labelRule);
     const facts: DesignFacts = {
       journeyCount: journeyCounts.get(id) ?? 0,
       rateNoun: isConsumer || roleOf(id) === "broker" ? "msg" : "req",
       replicationRole: replicationRoles.get(id) ?? null,
       drawnReaders: drawnReaders(design, catalog, id),
       zoneCount: zoneCountOf(design, node, settings?.["zones"] ?? zonesOfPrimary.get(id)),
+      ...(shards && { labeledShards: Math.max(shards.length, Number(settings?.["shards"] ?? 1)) }),
+      ...(hasKeys(inherited) && { inherited }),
     };
-    const key = Object.values(facts).join();
-    return getOrCreate(internedFacts, key, () => facts);
+    return getOrCreate(internedFacts, JSON.stringify(facts), () => facts);
   };
   return mapValues(nodes, factsOf);
 });

@@ -1,5 +1,6 @@
 import { weightFractionOf } from "#src/analysis/assumptions/connection-guess.ts";
 import { conditionLabels, formatBatch, formatCalls } from "#src/analysis/assumptions/guessed-traffic.ts";
+import { standbyRule } from "#src/analysis/assumptions/modeled-edge.ts";
 import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
 import type { LiveNode, LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import { formatConditionOverrides } from "#src/analysis/metrics/text/format-condition.ts";
@@ -133,6 +134,7 @@ function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting):
 function confirmedLabel(design: Design, edge: DesignEdge): string {
   const { condition, calls = 1, weight = 1 } = edge.settings ?? {};
   const isOnceForAll = isPlainRecord(calls) ? [...design.journeys.keys()].every((id) => calls[id] === 1) : calls === 1;
+  if (edge.guessed?.["weight"] === standbyRule && weight === 0) return "standby";
   if (!isOnceForAll) return formatCalls(design, calls);
   if (Number(weight) > 0 && Number(weight) < 1) return formatCalls(design, weightFractionOf(design, edge));
   if (weight !== 1) return `weight ${formatNumber(Number(weight))}`;

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { formatGuessedTraffic, guessedTraffic } from "#src/analysis/assumptions/guessed-traffic.ts";
+import { modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { isUnusedEdge, routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -62,14 +63,15 @@ function dependsOnCacheForWrites(
 
 export function edgeTextOf(
   design: Design,
-  edge: DesignEdge,
+  stored: DesignEdge,
   report: EdgeReport | undefined,
   { hasMetrics, isQuiet, hitRatio, isCut, hasWrites = false, hasJourneyRate = false }: EdgeTextOptions,
 ): EdgeText {
   if (isCut) return { guess: "", label: "partitioned" };
-  if (!hasMetrics) return { guess: "", label: edge.name ?? "" };
+  if (!hasMetrics) return { guess: "", label: stored.name ?? "" };
+  const edge = modeledEdgeOf(design, stored);
   // A failure that changes the hit ratio is news, even on a guessed connection.
-  const guesses = isQuiet && hitRatio === null ? guessedTraffic(design, edge, report) : [];
+  const guesses = isQuiet && hitRatio === null ? guessedTraffic(design, stored, report) : [];
   const routed = routedEdgeOf(design, edge).edge;
   const hidesCalls = hasJourneyRate && isPlainRecord(routed.settings?.["calls"]);
   const shown = hidesCalls ? withoutCalls(routed) : routed;

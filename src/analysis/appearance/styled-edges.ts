@@ -2,6 +2,7 @@ import { endsAtTelemetry, inferMode } from "#src/analysis/compile/resolve/resolv
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { findAsyncBatches } from "#src/analysis/compile/trace-routing.ts";
 import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
@@ -52,7 +53,7 @@ const computeStyles = memoize((design: Design, catalog: Catalog): ReadonlyMap<st
   };
   const styles = new Map<string, StrokeStyle>();
   for (const edge of edges.values()) if (touchesShape(design, edge)) styles.set(edge.id, "solid");
-  const calls = [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
+  const calls = [...modeledDesign(design, catalog).edges.values()];
   for (const [id, outgoing] of groupBy(calls, ({ source }) => source)) {
     const source = endOf(id);
     const targets = outgoing.map(({ target }) => endOf(target));

@@ -7,6 +7,7 @@ import {
 } from "#src/analysis/appearance/edge-appearance.ts";
 import { nodeCaption, setSizeOf } from "#src/analysis/appearance/node-appearance.ts";
 import { unnamedProductOf } from "#src/analysis/appearance/products-of.ts";
+import { modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
@@ -67,7 +68,8 @@ export function createExportLabeler(
       const isNamedAfterType = recordName(node).toLowerCase() === type.toLowerCase();
       return { type, product, size, details: joinDetails(isNamedAfterType ? "" : type, product, size) };
     },
-    labelEdge(edge: DesignEdge): EdgeLabel {
+    labelEdge(stored: DesignEdge): EdgeLabel {
+      const edge = modeledEdgeOf(design, stored);
       const { name: _, ...unnamed } = edge;
       const shown = isSketch ? { ...unnamed, settings: userSettings(edge) } : unnamed;
       const routing = index.edges.get(edge.id) ?? routingOf(edge);

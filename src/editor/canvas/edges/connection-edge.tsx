@@ -6,6 +6,7 @@ import { disturbedHitRatio, stateOfEdgesInto } from "#src/analysis/appearance/ed
 import { labelAnchor, stepOfEdges } from "#src/analysis/appearance/edge-label.ts";
 import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
 import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import { modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import type { EdgeEnd } from "#src/core/design/geometry/edge-ports.ts";
@@ -69,6 +70,7 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
   const { id, source, target } = edge;
   const { design, headline } = state;
   const hasMetrics = shouldShowMetrics(state);
+  const modeled = modeledEdgeOf(design, edge);
   const { mode, condition, conditionByJourney, hitRatio } = edgeReport(headline, id) ?? {};
   return {
     hasMetrics,
@@ -81,7 +83,8 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
     step: stepOfEdges(design, [edge]),
     // The label depends on these.
     journeys: journeyKeyOf(design.journeys),
-    isUnused: isUnusedEdge(design, edge, edgeReport(headline, id)),
+    modeled,
+    isUnused: isUnusedEdge(design, modeled, edgeReport(headline, id)),
     mode,
     condition,
     conditionByJourney,
@@ -120,7 +123,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const { hasMetrics, step } = facts;
   const isDimmed = isUnchanged || isOffSlide;
   const targetState = blastState ?? liveState ?? facts.targetState;
-  const state = displayedEdgeState(record, targetState, isOnJourney === true || isOutlined);
+  const state = displayedEdgeState(facts.modeled, targetState, isOnJourney === true || isOutlined);
   const { label, guess } = edgeTextOf(design, record, report, {
     hasMetrics,
     isQuiet: true,
@@ -144,7 +147,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   return (
     <>
       <EdgeDescription
-        record={record}
+        record={facts.modeled}
         text={joinNonEmpty([text, step && `step ${step}`], ", ")}
         hasMetrics={hasMetrics}
         isOnJourney={isOnJourney === true}

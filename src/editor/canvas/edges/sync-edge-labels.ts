@@ -2,6 +2,7 @@ import { disturbedHitRatio } from "#src/analysis/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/analysis/appearance/edge-label.ts";
 import { layoutShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
 import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
+import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type BoxesById, translate } from "#src/core/design/geometry/box.ts";
 import { decorationBoxes, outsideCountBox } from "#src/core/design/geometry/card-decorations.ts";
@@ -121,6 +122,8 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
       const needsShapes =
         current.design.edges !== before.design.edges ||
         current.design.journeys !== before.design.journeys ||
+        // A new name can make a component a standby.
+        routingDesignOf(current.design) !== routingDesignOf(before.design) ||
         !hasSameRouting(current.headline, before.headline) ||
         shouldShowMetrics(current) !== shouldShowMetrics(before);
       if (needsShapes) updateTexts();
