@@ -38,6 +38,8 @@ import { CardMetrics, StepMetrics } from "./card-metrics.tsx";
 import { CardTagLabel } from "./card-tag.tsx";
 import dataStyles from "./data-line.module.css";
 import iconStyles from "./icon-card.module.css";
+import { isPeerOfSelection } from "./is-peer-of-selection.ts";
+import peerStyles from "./peer.module.css";
 import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
 import { ShapeBody } from "./shape-body.tsx";
@@ -51,6 +53,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
   const showsMetrics = useSession((state) => state.redaction?.includes(id) ?? shouldShowMetrics(state));
   const hasMetrics = showsMetrics && !isShape(node);
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) ?? false);
+  const isPeer = useSession((state) => isPeerOfSelection(state, id));
   const note = useUi(nodeNotesSlice, (notes) => notes?.get(id));
   const worstSeverity = useWorstSeverity(id);
   const severity = hasMetrics ? worstSeverity : null;
@@ -83,6 +86,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
     journeyRole === "off-path" && styles["offPath"],
     isOtherStore && dataStyles["otherStore"],
     selected && styles["selected"],
+    isPeer && peerStyles["peer"],
     (isTarget || isOutlined) && styles["target"],
     isDimmed && styles["dimmed"],
   );
