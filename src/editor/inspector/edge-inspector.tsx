@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import { heartbeatRule, modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { edgeStepsOf, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
 import { setConnectionRate } from "#src/analysis/editing/journeys/set-connection-rate.ts";
 import { routableUsesOf } from "#src/analysis/editing/journeys/toggle-connection.ts";
@@ -17,8 +18,9 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { findById, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { filterKeys, findById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -60,7 +62,8 @@ const keySettings: readonly string[] = [
 
 const modes = labeledOptions({ synchronous: "Sync", asynchronous: "Async", replication: "Replication" });
 
-export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element {
+export function EdgeInspector({ design, edge: stored }: EdgeInspectorProps): JSX.Element {
+  const edge = modeledEdgeOf(design, stored);
   const report = useSession((state) => findById(state.report?.edges, edge.id));
   const edgeName = connectionName(design, edge);
   const isCall = edge.drawnOnly !== true;
@@ -87,9 +90,11 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
   const { run } = useSessionCommands();
   const isDisplayOnly = edge.drawnOnly === true;
   const reason = isDisplayOnly ? invalidCallReason(design, edge, kindDirectory) : null;
+  const isHeartbeat = edge.guessed?.["drawnOnly"] === heartbeatRule;
   const explanation = isGuessed(edge, "drawnOnly")
-    ? "Guessed to be a reply, so it carries no traffic."
+    ? `Guessed to be a ${isHeartbeat ? "heartbeat" : "reply"}, so it carries no traffic.`
     : "Carries no traffic. Use it for a push or a reply.";
+  const command = isHeartbeat ? makeSyncCall : setDrawnOnly;
   const steps = useSession(({ design }) => edgeStepsOf(design, edge.id));
   return (
     <div>
@@ -120,7 +125,7 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
             checked={isDisplayOnly}
             disabled={reason !== null}
             onChange={(drawnOnly) =>
-              run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, setDrawnOnly, {
+              run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, command, {
                 id: edge.id,
                 drawnOnly,
                 kinds: kindDirectory,
@@ -132,6 +137,10 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
     </div>
   );
 }
+
+/** A heartbeat isn't stored as display-only, so only an explicit mode makes it a call. */
+const makeSyncCall: typeof setDrawnOnly = (design, { id }) =>
+  setEdgeSetting(design, { id, key: "mode", value: "synchronous" });
 
 /** A rate also clears the percentage or count that it replaces. */
 const setCallSetting: typeof setEdgeSetting = (design, args) =>
@@ -155,10 +164,13 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
   const isReplaced = (name: string): boolean =>
     (isRouted && routedSettings.includes(name)) || (hasRate && (name === "calls" || name === "weight"));
   const isListedByJourney = isPerJourney("calls") && !isRouted;
+  // A value that the model derives is only a placeholder, because confirming it would change how the diagram is read.
+  const stored = design.edges.get(edge.id)?.settings ?? {};
+  const isStored = (name: string): boolean => sameJson(stored[name], settings[name]);
   const form: SettingsForm = {
     fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name) && !isReplaced(name)),
-    values: settings,
-    guessed: edge.guessed,
+    values: filterKeys(settings, isStored),
+    guessed: edge.guessed && filterKeys(edge.guessed, isStored),
     inferred: inferredSettings(design, edge, report),
     onChange: (field, value) =>
       run(
@@ -254,6 +266,10 @@ function inferredSettings(
     ["handshake", "None"],
     ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100" : "0"],
   ]);
+  for (const key of ["calls", "weight"]) {
+    const share = edge.settings?.[key];
+    if (typeof share === "number") inferred.set(key, formatNumber(share));
+  }
   if (report === undefined) return inferred;
   inferred.set("condition", `${capitalize(formatEdgeCondition(design, report))} (inferred)`);
   inferred.set("networkMs", formatNumber(report.networkMs));

@@ -5,6 +5,7 @@ import { canCalibrate } from "#src/analysis/calibration/targets.ts";
 import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -29,7 +30,7 @@ import { CapacityInputs, ProductInputs } from "./node-inputs.tsx";
 import { NodeMetricsGroup } from "./node-metrics-group.tsx";
 import { NodeRisks } from "./node-risks.tsx";
 import { NodeStatus } from "./node-status.tsx";
-import { NodeTargets } from "./node-targets.tsx";
+import { NodeSetSection, NodeTargets } from "./node-targets.tsx";
 import { NodeBill, NodeResources } from "./node-usage.tsx";
 import { nodeSettingsForm } from "./settings-form.ts";
 import { ShapeInspector } from "./shape-inspector.tsx";
@@ -45,7 +46,8 @@ export function NodeInspector(props: NodeProps): JSX.Element {
 function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
   const session = useSessionCommands();
   const load = useLoad();
-  const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;
+  const sized = withGuessedMachines(sizedFor(design, load), catalog);
+  const analyzed = modeledDesign(sized, catalog).nodes.get(node.id) ?? node;
   const [names, onFocusChange] = useMainSettings(kind, analyzed.settings);
   const report = useReport();
   const form = { ...nodeSettingsForm(session, analyzed, kind, { design, report }), onFocusChange };
@@ -70,6 +72,7 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
         <StoreData design={design} node={node} kind={kind} />
       </div>
       <FactValues id={node.id} kind={kind} />
+      <NodeSetSection node={node} />
       <div
         onPointerDown={({ target }) => isWithin(target, "button") && holdAnswerHeight(true)}
         onPointerLeave={() => holdAnswerHeight(false)}

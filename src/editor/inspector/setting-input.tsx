@@ -76,6 +76,7 @@ function SettingRow({
   const choose = (next: JsonValue | undefined): void => attempt(next, () => write(next));
   const value = rejectedEdit === null ? explicitValue : rejectedEdit.value;
   const isGuessed = form.guessed?.[name] !== undefined;
+  const guessNote = form.guessNoteOf?.(name) ?? "guessed";
   const calibration = form.calibrationOf?.(name) ?? null;
   const percentilesNote = isFromPercentiles(values, name)
     ? name === "variability"
@@ -134,7 +135,7 @@ function SettingRow({
     <>
       <FieldRow
         ref={row}
-        note={isGuessed ? "guessed" : calibration === null ? (percentilesNote ?? note) : capitalize(calibration)}
+        note={isGuessed ? guessNote : calibration === null ? (percentilesNote ?? note) : capitalize(calibration)}
         tools={tools}
         layout={layout}
         onFocus={() => form.onFocusChange?.(name)}

@@ -1,9 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { databaseNameOf } from "#src/analysis/assumptions/component-guesses.ts";
 import { type EnteredSetting, enterSetting } from "#src/analysis/assumptions/enter-setting.ts";
 import { missCallsOf } from "#src/analysis/assumptions/miss-calls.ts";
 import { hasUnlimitedCapacity } from "#src/analysis/compile/resolve/vendor-defaults.ts";
 import { chooseHosting, chooseMachine, chooseProduct } from "#src/analysis/editing/deployment-commands.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
+import { labelRule } from "#src/analysis/sets/shard-labels.ts";
 import {
   describeUnusedDefault,
   displayedSettings,
@@ -36,6 +38,8 @@ export interface SettingsForm {
   readonly onFocusChange?: (name: string | null) => void;
   /** Marks the settings whose values were set by inference. */
   readonly guessed?: Guesses | undefined;
+  /** Replaces the note "guessed" if a guessed value has a source to name. */
+  readonly guessNoteOf?: (name: string) => string | null;
   readonly calibrationOf?: (name: string) => CalibrationStatus | null;
   /** Placeholders for unset settings whose values the analysis infers. */
   readonly inferred?: { get(name: string): string | null | undefined };
@@ -74,6 +78,8 @@ export function nodeSettingsForm(
     resolved,
     inferred: { get: (setting) => describeUnusedDefault(settings, kind, setting, hasMissCalls) },
     guessed: node.guessed && filterKeys(node.guessed, isInUse),
+    guessNoteOf: (setting) =>
+      node.guessed?.[setting] === labelRule ? `from ${databaseNameOf(state.design, id)}` : null,
     calibrationOf: (setting) => calibrationStatusOf(node, setting),
     onChange: (field, value) =>
       run(
