@@ -10,7 +10,7 @@ import { getOrCreate } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt } from "./component-connections.ts";
 
-/** The rules for guesses that are derived from the picture. They're never stored. */
+/** The rules for guesses that are derived from the diagram. They're never stored. */
 export const heartbeatRule = "heartbeat";
 export const standbyRule = "standby";
 

@@ -144,7 +144,6 @@ describe("alternatives", () => {
     [shop, /MySQL/, "writes only", 100],
     [`${both} -> api -> mysql, stripe`, /Stripe/, "reads only", 900],
     [`${both} -> api -> mysql, datadog`, /Datadog/i, "every request", 1000],
-    [`${both} -> api -> shard 1, shard 2`, /Shard 1/i, "every request", 1000],
     ["users writes 100/s -> api -> snowflake", /Snowflake/i, "not batched", 100],
   ])("in %s, sends %s %s", (text, subject, label, expected) => {
     const design = sketch(text);

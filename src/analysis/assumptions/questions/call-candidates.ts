@@ -13,6 +13,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
 import { connectionGuess } from "../connection-guess.ts";
 import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
+import { setShareKeys } from "../modeled-edge.ts";
 import type { ImpactEstimator } from "./impact.ts";
 import { otherPercentage } from "./other-answer.ts";
 import type { AnsweredCall, Candidate, Option } from "./question.ts";
@@ -44,6 +45,7 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
         (role === "server" || calls.length > 1 || (role === "broker" && call.primary.kind.role === "store")) &&
         call.target.kind.role !== "cache" &&
         !choices.includes(call) &&
+        setShareKeys(design, call.edge).length === 0 &&
         isOpen(design, call.edge),
     );
     return [
