@@ -49,6 +49,8 @@ export interface CardAppearance {
   readonly isBottleneck: boolean;
   /** A client has no bar or numbers below its subtitle. */
   readonly isSource?: boolean;
+  /** Set for a database that only names its shards. It has no utilization. */
+  readonly isLabel?: boolean;
   /** Set if it only waits for an overloaded dependency. */
   readonly isBlocked?: boolean;
   /** For a collapsed group, the component that's down, failing, or else the busiest. Empty without metrics. */
@@ -153,7 +155,13 @@ function labelAppearance(
   metrics: NodeCanvasMetrics | undefined,
 ): CardAppearance {
   const caption = formatUnits(shardCount, "shard");
-  const card: CardAppearance = { ...plainAppearance(node, kind), caption, subtitle: caption, machineCount: 1 };
+  const card: CardAppearance = {
+    ...plainAppearance(node, kind),
+    caption,
+    subtitle: caption,
+    machineCount: 1,
+    isLabel: true,
+  };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
   return { ...card, throughput: throughputMetric(metrics.demandPerSecond, "req") };

@@ -53,7 +53,7 @@ export function liveAppearance(
   const state = loadStateOf(live);
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(roundToDigits(errorRate, 2)), label: "errors", state: "over" } };
-  if (busy === null) return { ...base, status: card.bar === null ? card.status : null };
+  if (busy === null || card.isLabel) return { ...base, status: card.bar === null ? card.status : null };
   const loaded = withUtilization(base, busy, state, "busy");
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { type Topology, topologyOf } from "#src/analysis/metrics/diagrams/shard-diagram-layout.ts";
+import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, type Slice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -7,6 +8,8 @@ import { defineSlice, type Slice, uiStore, useUi } from "#src/editor/ui-store/ui
 /** Returns null unless the node is a database that can have shards and replicas. */
 export function topologyIn(design: Design, id: string | null | undefined): Topology | null {
   const node = design.nodes.get(id ?? "");
+  // A label's shards are already on the canvas.
+  if (node !== undefined && findShardLabels(design, catalog).has(node.id)) return null;
   return topologyOf(node, catalog.get(node?.kind ?? ""));
 }
 

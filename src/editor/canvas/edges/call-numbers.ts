@@ -4,6 +4,7 @@ import { groupByOrder } from "#src/analysis/compile/resolve/call-group.ts";
 import { sharedCallNumbers } from "#src/analysis/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
 import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
+import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
@@ -18,13 +19,14 @@ export interface NumberedCall {
 }
 
 /**
- * Numbers a node's outgoing calls in execution order. Returns an empty list for routers and brokers, which send each
- * request to one target in no fixed order.
+ * Numbers a node's outgoing calls in execution order. Returns an empty list for routers, brokers, and shard labels,
+ * which send each request to one target in no fixed order.
  */
 export function numberCalls(design: Design, source: string): readonly NumberedCall[] {
   const role = kindOfNode(design, catalog, source)?.role;
   const calls = callsFrom(design, source);
   if (calls.length < 2 || role === "router" || role === "broker") return [];
+  if (findShardLabels(design, catalog).has(source)) return [];
   const isListed = isCallerListed(design, source);
   const numbers = isListed ? sharedCallNumbers(design, source) : unlistedCallNumbers(design, source);
   return calls.flatMap(({ id, target }) => {

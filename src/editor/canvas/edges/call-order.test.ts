@@ -32,3 +32,7 @@ test("numberCalls puts a cache lookup before the call on a miss, even if the cac
   const calls = numberCalls(design, "service").map(({ number, target }) => `${number} ${target.toLowerCase()}`);
   expect(calls).toEqual(["2 database", "1 cache"]);
 });
+
+test("numberCalls returns no numbers for the connections from a label to its shards", () => {
+  expect(numberCalls(sketchFrom("users 900/s -> api -> postgres -> shard 1, shard 2"), "postgresql")).toEqual([]);
+});
