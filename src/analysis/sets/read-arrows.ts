@@ -92,7 +92,7 @@ function shareShardReads({ edge }: Arrow, toReplicas: readonly Arrow[]): readonl
 /** A balancer in front of replicas takes the reads, and leaves the writes to the primary. */
 function readThroughBalancer(toPrimary: Arrow, toBalancer: Arrow): readonly DesignEdge[] {
   const isOpen = ({ edge }: Arrow): boolean => isLeftOpen(edge, ["condition", "calls", "operation"]);
-  if (!isOpen(toPrimary)) return [];
+  if (!isOpen(toPrimary) && toPrimary.edge.settings?.["condition"] !== "write") return [];
   const writes = withGuess(toPrimary.edge, "condition", "write", "primary");
   // A guess such as "on cache miss" already limits the call to reads.
   const isUndecided = isOpen(toBalancer) && toBalancer.edge.settings?.["condition"] === undefined;

@@ -69,6 +69,11 @@ describe("findSets", () => {
   });
 });
 
+it.each(["", "; api -> postgres: writes only"])("a balancer before replicas takes only the reads%s", (stated) => {
+  const text = `${app} -> postgres, lb; lb -> replica 1, replica 2; postgres -> replica 1, replica 2${stated}`;
+  expect(callRates(sketchFrom(text))).toMatchObject({ "api-to-postgresql": 100, "api-to-load-balancer": 900 });
+});
+
 describe("a database above its shards", () => {
   const ratesTo = (text: string): number[] => Object.values(callRates(sketchFrom(`${app} -> ${text}`))).slice(2);
 
