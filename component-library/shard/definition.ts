@@ -22,7 +22,7 @@ import {
 } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { hotShardShare, readFrom, shardKey } from "#src/core/component-api/sharding.ts";
+import { shardingSettings } from "#src/core/component-api/sharding.ts";
 import {
   backupSettings,
   diskAndMemorySettings,
@@ -32,6 +32,9 @@ import {
 } from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
+
+/** `instances` is the shard count. */
+const { shards: _shards, ...topologySettings } = shardingSettings;
 
 const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
@@ -47,7 +50,7 @@ const settings = v.intersect([
     },
   }),
   v.object({ writeWork: writeWorkSetting(sqlSpeed.writeWork, likeOtherEngines) }),
-  v.object({ shardKey, hotShardShare, readFrom }),
+  v.object(topologySettings),
   v.object({ replication: replicationWithStandbys, standbys, ...databaseFailover }),
   v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, fencing }),
 ]);
@@ -86,7 +89,14 @@ export default defineKind({
       "Estimate: two crashes per year, and one hour to restore without a standby.",
     ),
   rules: databaseRules,
-  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "shard"), formatStandbys(standbys)),
+  caption: ({ instances, replicasPerShard, standbys }) => {
+    const replicas = replicasPerShard > 0 && formatUnits(replicasPerShard, "replica");
+    return joinClauses(
+      formatUnits(instances, "shard"),
+      replicas && `${replicas}${instances > 1 ? " each" : ""}`,
+      formatStandbys(standbys),
+    );
+  },
   products: [...sqlProducts, mongodb],
   // biome-ignore format: a table
   presets: [

@@ -6,6 +6,7 @@ import { runsInZones } from "#src/analysis/compile/resolve/zone-placement.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { autoUnitsOf } from "#src/core/component-api/displayed-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { shardsIn } from "#src/core/component-api/sharding.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { assumedMachineOf, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
@@ -126,7 +127,8 @@ export function machineCount(node: DesignNode, kind: ComponentKind, instances: n
   const settings = kind.resolve(machineSettingsOf(node));
   const count = (name: string): number | null => (typeof settings[name] === "number" ? settings[name] : null);
   const active = count("members") ?? kind.serving(node.settings)?.autoscaling?.minInstances ?? count("instances") ?? 1;
-  return (count("shards") ?? 1) * (active + (count("replicasPerShard") ?? 0) + (count("standbys") ?? 0));
+  const copiesPerShard = (count("replicasPerShard") ?? 0) + (count("standbys") ?? 0);
+  return (count("shards") ?? 1) * active + shardsIn(kind.id, settings) * copiesPerShard;
 }
 
 /** Returns how many of its `zoneCount` zones have one of a component's machines. A managed service counts as one. */

@@ -1,6 +1,7 @@
 import { findShardLabels, withLabelSettings } from "#src/analysis/sets/shard-labels.ts";
 import { pinnedSpeedOf } from "#src/core/component-api/deployment/varied-speed.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { shardsIn } from "#src/core/component-api/sharding.ts";
 import type { Design, DesignNode, Problem, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
 import { parseZoneId } from "#src/core/design/ids.ts";
@@ -178,7 +179,7 @@ export function applyEffects(
     }
     const database = isDerivedId(effect.target ?? "") ? nodes.get(ownerId(effect.target ?? "")) : undefined;
     if (database !== undefined && effect.type === "down" && replicasPerShardOf(database.settings) > 0) {
-      const instances = replicasPerShardOf(database.settings) * Number(database.settings?.["shards"] ?? 1);
+      const instances = replicasPerShardOf(database.settings) * shardsIn(database.kind, database.settings);
       failInstances(replicaSetId(database.id), effect.amount, instances);
       continue;
     }

@@ -3,6 +3,7 @@ import { readReplicasOver } from "#src/analysis/compile/resolve/replica-reads.ts
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { maxInstancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
+import { shardsIn } from "#src/core/component-api/sharding.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { isSingleThreaded } from "./data-access.ts";
@@ -78,7 +79,7 @@ function pooledConnections(resolved: ResolvedDesign, edge: ResolvedEdge): number
 
 function serversPerShard(resolved: ResolvedDesign, edge: ResolvedEdge): number {
   const replicas = sumBy(readReplicasOver(resolved, edge), ({ serving }) => serving?.instances ?? 0);
-  return 1 + replicas / Number(edge.target.settings["shards"] ?? 1);
+  return 1 + replicas / shardsIn(edge.target.kind.id, edge.target.settings);
 }
 
 function assumedConnections(compiled: CompiledDesign, { source, target }: ResolvedEdge, traffic?: LoadedModel): number {

@@ -8,6 +8,7 @@ import {
   text,
   toggle,
 } from "#src/core/design/setting-builders.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { CpuSettings } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
 import { servingOf } from "./serving-settings.ts";
@@ -79,6 +80,16 @@ export const shardingSettings = {
   readFrom,
   ownWritesVisible,
 };
+
+/** Returns the setting that counts a component type's shards. Each instance of a Shard is one. */
+export function shardSettingOf(kind: string): "instances" | "shards" {
+  return kind === "shard" ? "instances" : "shards";
+}
+
+/** Returns the number of shards that one component stands for. */
+export function shardsIn(kind: string, settings: UnknownRecord | undefined): number {
+  return Number(settings?.[shardSettingOf(kind)] ?? 1);
+}
 
 export function servingOfShards(
   settings: ServingSettings & CpuSettings & { readonly shards: number },

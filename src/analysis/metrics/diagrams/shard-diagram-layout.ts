@@ -15,7 +15,7 @@ export function topologyOf(node: DesignNode | undefined, kind: ComponentKind | u
 }
 
 function isShardable(kind: ComponentKind): boolean {
-  return kind.form.some(({ name }) => name === "replicasPerShard");
+  return ["shards", "replicasPerShard"].every((setting) => kind.form.some(({ name }) => name === setting));
 }
 
 /** With more shards, the last column stands for all of the remaining ones. */

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { replicasPerShardOf } from "#src/analysis/compile/resolve/replica-sets.ts";
+import { shardsIn } from "#src/core/component-api/sharding.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
@@ -67,7 +68,7 @@ export function matchNodes(subject: Subject, patterns: readonly string[]): reado
     if (matching.length > 0 || (shards > 1 && patterns.includes("shard")))
       return [{ ...node, count: shards, isPerShard: true }];
     if (shards > 1 && patterns.includes("shard-router")) return [{ ...node, count: 1 }];
-    const replicas = shards * replicasPerShardOf(node.settings);
+    const replicas = shardsIn(node.kind, node.settings) * replicasPerShardOf(node.settings);
     return replicas > 0 && patterns.includes("read-replica")
       ? [{ id: replicaSetId(node.id), kind: "read-replica", count: replicas }]
       : [];
