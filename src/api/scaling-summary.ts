@@ -8,6 +8,7 @@ import type {
   SizeRange,
   SizeType,
 } from "#src/analysis/planning/scaling/scaling-plan.ts";
+import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
@@ -139,7 +140,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
 function describeGrowth({ design, sizes, change }: ScalingStep): string | null {
   const isNamed = ({ node, type }: SizeRange): boolean =>
     change.moves.some(
-      (move) => move.node === node && move.type === (type === "vcpus" ? "larger-machine" : "scale-out"),
+      (move) => membersOf(move).includes(node) && move.type === (type === "vcpus" ? "larger-machine" : "scale-out"),
     );
   const grown = sizes.filter(
     (size) => size.before > 0 && ["instances", "max-instances", "vcpus"].includes(size.type) && !isNamed(size),

@@ -2,13 +2,14 @@ import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.
 import { formatFailure, mostThrottledOf, sloBeforeOverloads } from "#src/analysis/metrics/text/format-verdict.ts";
 import { needsFix, overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { holdsData } from "#src/analysis/remedies/data-access.ts";
+import { isAboutEqual, subjectOf } from "#src/analysis/remedies/peers.ts";
 import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
 import { refinedReport, refineMetrics } from "#src/analysis/report/refined-report.ts";
 import { findExceededLimit } from "#src/analysis/risks/exceeded-limit.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -131,7 +132,9 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
   function describe(): ComponentFix {
     const changed = required(variant, "variant").design;
     const notes = [note, describeRemaining(changed, after), ...runToEnd(describeWorsenedAnswers(state, changed))];
-    const outcome = `${formatUtilization(utilization)} utilization for ${nodeName(design, node)}`;
+    const alike = relief.nodes.filter((id) => isAboutEqual(utilizationOf(after, id), utilization));
+    const highest = Math.max(...alike.map((id) => utilizationOf(after, id)));
+    const outcome = `${formatUtilization(highest)} utilization for ${subjectOf(design, alike).name}`;
     const text = { title, shortTitle, outcome, note: joinNonEmpty(notes, " "), tradeOff };
     return { ...text, ...price, edits, included: note, passes };
   }

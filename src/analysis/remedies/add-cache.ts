@@ -7,10 +7,10 @@ import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { excluding, idsOf, minOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
-  accessEdges,
+  accessEdgesOfShards,
   containerFor,
-  entryOf,
   guardingCaches,
   isDatabase,
   isQueried,
@@ -18,6 +18,7 @@ import {
 } from "./data-access.ts";
 import { readWorkOf } from "./database-remedies.ts";
 import { addCompanion, callsOnlyFor, connect, lastEdgeBetween, updateEdge, withEntities } from "./graph-edits.ts";
+import { entriesOf, nodeIdsOf, subjectOf, titledForShards } from "./peers.ts";
 import type { Offer } from "./remedy.ts";
 import { isRead, isWrite, journeysOf, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
 
@@ -40,7 +41,7 @@ const cacheSettings = { instances: 2, copies: 2, ttlMs: 300_000 };
 export function addCache(context: RemedyContext, database: ResolvedNode, busy = database, given?: number): Offer {
   const isInMemory = database.kind.id === "key-value-store" && (database.serving?.latencyMs ?? 0) <= inMemoryLatencyMs;
   if (!isDatabase(database) || isInMemory) return null;
-  const edges = accessEdges(context, database);
+  const edges = accessEdgesOfShards(context, database);
   if (edges.some((edge) => isCached(context, edge))) return null;
   const flows = edges.flatMap((edge) => context.flowsOver(edge));
   const writers = journeysOf(flows.filter(isWrite));
@@ -51,8 +52,10 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
   const readers = unique(readEdges.flatMap(readersOver));
   const strong = readers.filter(({ consistency }) => consistency === "strong");
   const cached = excluding(readers, strong);
-  const entry = entryOf(context, database);
-  const name = context.nameOf(entry);
+  const entries = entriesOf(context, database);
+  const { name } = subjectOf(context.design, nodeIdsOf(entries));
+  // A cache for several shards belongs to none of them.
+  const owner = (entries.length > 1 ? readEdges[0]?.source : entries[0]) ?? database;
   // Each record of a batch invalidates a key. Query results expire instead, so for those, a batch is one call.
   const counted = isQueried(database) ? flows.map((flow) => ({ ...flow, records: 1 })) : flows;
   const readFraction = recordsPerSecond(counted.filter(isRead)) / recordsPerSecond(counted);
@@ -66,8 +69,8 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
   return {
     type: "cache",
     node: database.node.id,
-    title: `Add a cache in front of ${name}`,
-    tradeOff: `Reads can be stale${isQueried(database) ? " until they expire" : ", and every write must invalidate the cache"}. If the cache fails or starts cold, ${name} gets all reads at once.`,
+    ...titledForShards(context, database, ({ each }) => `Add a cache in front of ${entries.length > 1 ? name : each}`),
+    tradeOff: `Reads can be stale${isQueried(database) ? " until they expire" : ", and every write must invalidate the cache"}. If the cache fails or starts cold, ${name} ${entries.length > 1 ? "get" : "gets"} all reads at once.`,
     assumptions: [
       `The cache of ${name} has a hit ratio of ${formatPercent(hitRatio)}. Check in a query log that reads repeat.`,
       ...(strong.length > 0
@@ -78,8 +81,8 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
     remaining: 1 - hitRatio * readWorkOf(context, busy),
     apply(original) {
       const settings = { ...cacheSettings, hitRatio };
-      const parent = containerFor(context, entry);
-      const added = addCompanion(original, entry.node, { kind: "cache", noun: "cache", settings, parent });
+      const parent = containerFor(context, owner);
+      const added = addCompanion(original, owner.node, { kind: "cache", noun: "cache", settings, parent });
       let design = withEntities(added.design, added.id, entitiesRead(context, database, cached));
       for (const caller of new Set(edges.map(({ source }) => source))) {
         const calls = edges.filter(({ source }) => source === caller);
@@ -131,7 +134,7 @@ interface Lookup {
 }
 
 /** Only requests that need the database look up the cache. */
-const lookupFraction = (readsPerRequest: number): number => Math.min(1, readsPerRequest || 1);
+const lookupFraction = (readsPerRequest: number): number => Math.min(1, roundToDigits(readsPerRequest, 12) || 1);
 
 function addLookup(
   context: RemedyContext,

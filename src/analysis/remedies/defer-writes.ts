@@ -4,9 +4,18 @@ import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { sizeSettingsOf } from "#src/core/design/call-bytes.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
-import { accessEdges, containerFor, entryOf, guardingCaches, isUsageBilled } from "./data-access.ts";
+import {
+  accessEdges,
+  accessEdgesOfShards,
+  confirmsWrites,
+  containerFor,
+  entryOf,
+  guardingCaches,
+  isUsageBilled,
+} from "./data-access.ts";
 import { readWorkOf } from "./database-remedies.ts";
 import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
+import { entriesOf, nodeIdsOf, subjectOf, titledForShards } from "./peers.ts";
 import type { Offer } from "./remedy.ts";
 import {
   type Flow,
@@ -46,15 +55,17 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
     .outgoing(database)
     .some((edge) => edge.target.kind.role !== "replica" && context.flowsOver(edge).some(isWrite));
   if (publishesChanges) return null;
-  const consumers = accessEdges(context, database).filter((edge) => {
+  const consumers = accessEdgesOfShards(context, database).filter((edge) => {
     const writes = context.flowsOver(edge).filter(isWrite);
     const isUnbatched = (flow: Flow): boolean => flow.records === 1 && !waitsFor(context, flow.journey, edge);
     return isPlainWrite(edge) && recordsPerSecond(writes) > 0 && writes.every(isUnbatched);
   });
-  const found = findQueuedWrites(context, database);
+  const entries = entriesOf(context, database);
+  // A queue's writer calls one component, so drawn shards need a router for that.
+  const found = entries.length > 1 ? null : findQueuedWrites(context, database);
   const queued = typeof found === "string" ? null : found;
   if (consumers.length === 0 && queued === null) return typeof found === "string" ? found : null;
-  const name = context.nameOf(entryOf(context, database));
+  const { name } = subjectOf(context.design, nodeIdsOf(entries));
   const batched = [...consumers, ...(queued?.edges ?? [])];
   const writesOver = (edges: readonly ResolvedEdge[]): number =>
     sumBy(
@@ -62,7 +73,7 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
       ({ perSecond }) => perSecond,
     );
   const batchedWork =
-    ((1 - readWorkOf(context, busy)) * writesOver(batched)) / writesOver(accessEdges(context, database));
+    ((1 - readWorkOf(context, busy)) * writesOver(batched)) / writesOver(accessEdgesOfShards(context, database));
   const cost = `A batch of ${batch.size} writes costs ${name} as much as ${batch.work} single writes.`;
   const users = context.namesOf(queued?.journeys ?? []);
   return {
@@ -70,14 +81,14 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
     ...(queued === null
       ? {
           type: "batching",
-          title: `Batch the background writes to ${name}`,
+          ...titledForShards(context, database, ({ name }) => `Batch the background writes to ${name}`),
           tradeOff:
             "Writes appear later, because each waits for its batch. One bad record can fail a whole batch, so retries must be idempotent.",
           assumptions: [cost],
         }
       : {
           type: "queue",
-          title: `Queue writes to ${name} and apply them in batches`,
+          ...titledForShards(context, database, ({ each }) => `Queue writes to ${each} and apply them in batches`),
           tradeOff: `Users no longer wait for the write in ${users}, so it can fail after they see a success, and a read can miss it. Writes must be idempotent, because a message can arrive twice.`,
           assumptions: [cost, `The response to ${users} needs nothing from the write, such as a generated ID.`],
         }),
@@ -141,7 +152,7 @@ function needsConfirmation(context: RemedyContext, journey: Journey, database: R
   const pays = context.compiled.resolved.nodes.some(
     (node) => node.kind.id === "payment-provider" && context.flowsAt(node).some((flow) => flow.journey === journey),
   );
-  return pays || hasTrait(journey, "confirmedWrites") || hasTrait(database.node, "confirmedWrites");
+  return pays || hasTrait(journey, "confirmedWrites") || confirmsWrites(context, database);
 }
 
 /** Settings that describe the call to the database, and so move to the consumer's edge. */

@@ -1,10 +1,11 @@
+import { siblingShards } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { primaryOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import { instancesOf, type ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
-import { maxShards } from "#src/core/component-api/sharding.ts";
+import { maxShards, shardsIn } from "#src/core/component-api/sharding.ts";
 import { countAtTarget, exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { addInstances, canAddInstances, instancesFor } from "./add-instances.ts";
-import { hasSinglePrimary, holdsData, isSelfManaged } from "./data-access.ts";
+import { hasSinglePrimary, holdsData, isSelfManaged, shardsOf } from "./data-access.ts";
 import { addReplicas, addShards, servesReadsFromReplicas } from "./database-remedies.ts";
 import { currentMachineSize, machineSizes, resize } from "./machine-size.ts";
 import { excessOf, isRemedy, type Need, type Offer, type Remedy, type RemedyType } from "./remedy.ts";
@@ -68,10 +69,11 @@ function serversForData(context: RemedyContext, data: StoredData, need: Need): R
 
 /** Rounds the count up by doubling today's, so that every shard splits evenly. */
 function splitInto(context: RemedyContext, database: ResolvedNode, need: Need, needed: number): Remedy | null {
-  const today = Number(context.original(database).settings?.["shards"] ?? 1);
-  const doubled = today * 2 ** Math.ceil(Math.log2(Math.max(needed, minShards) / today));
+  const today = shardsIn(database.kind.id, context.original(database).settings);
+  const boxes = siblingShards(context.compiled.resolved, database).length;
+  const doubled = today * 2 ** Math.ceil(Math.log2(Math.max(needed, minShards / boxes) / today));
   const shards = Math.min(doubled, maxShards);
-  const offer = shards > Number(database.settings["shards"]) ? addShards(context, database, need, shards) : null;
+  const offer = shards > shardsOf(database) ? addShards(context, database, need, shards) : null;
   return isRemedy(offer) ? offer : null;
 }
 
@@ -80,8 +82,8 @@ function databaseRemedy(context: RemedyContext, node: ResolvedNode, need: Need):
   const primary = primaryOf(context.compiled.resolved, node);
   const ofType = (type: RemedyType): Remedy | null => firstRemedy(context, need, (offer) => offer.type === type);
   const machineUpTo = (vcpus: number): Remedy | null => ifEnough(resize(context, node, excessOf(need), vcpus), need);
-  const isSharded = Number(primary.settings["shards"]) > 1;
-  const isSplitByPlan = isSharded && primary.settings["shards"] !== context.original(primary).settings?.["shards"];
+  const isSharded = shardsOf(primary) > 1 || siblingShards(context.compiled.resolved, primary).length > 1;
+  const isSplitByPlan = shardsOf(primary) > shardsIn(primary.kind.id, context.original(primary).settings);
   // A database that the plan splits anyway gets more shards instead of replicas or the largest machines.
   const withReplicas = (vcpus: number): Remedy | null =>
     isSplitByPlan ? null : replicasUpTo(context, node, need, vcpus);

@@ -13,7 +13,8 @@ import { required } from "#src/core/util/required.ts";
 import { connectionUsage } from "./connection-limits.ts";
 import { isVendorLimit } from "./data-access.ts";
 import { updateEdge, updateNode } from "./graph-edits.ts";
-import { excessOf, type Need, type Remedy } from "./remedy.ts";
+import { changedWith, changeMembers, nodeIdsOf, titled } from "./peers.ts";
+import { excessOf, type Need, type Remedy, type TitleFor } from "./remedy.ts";
 import type { RemedyContext } from "./remedy-context.ts";
 import { maximumOf } from "./scalable-nodes.ts";
 import { unitsId } from "./usages.ts";
@@ -40,11 +41,15 @@ export function raiseRateLimit(context: RemedyContext, node: ResolvedNode, need:
   const scaled = ["rateLimitPerSecond", "tokensPerMinute", "burst"]
     .filter((key) => Number(node.settings[key]) > 0)
     .map((key) => [key, Math.min(roundUp((Number(node.settings[key]) * value) / control.value), maximumOf(node, key))]);
-  const name = context.nameOf(node);
-  const text = isVendorLimit(node)
-    ? ({ type: "quota", title: changeUnits(control, value, name).title, tradeOff: approval } as const)
-    : ({ type: "limit", title: `Raise the rate limit of ${name} to ${formatUnits(value, ...control.nouns)}` } as const);
-  return { ...context.setting(node, text, Object.fromEntries(scaled)), remaining: control.value / value };
+  const titleFor: TitleFor = ({ each }) =>
+    isVendorLimit(node)
+      ? changeUnits(control, value, each).title
+      : `Raise the rate limit of ${each} to ${formatUnits(value, ...control.nouns)}`;
+  const effort = isVendorLimit(node) ? ({ type: "quota", tradeOff: approval } as const) : ({ type: "limit" } as const);
+  return {
+    ...changeMembers(context, node, { ...effort, titleFor }, Object.fromEntries(scaled)),
+    remaining: control.value / value,
+  };
 }
 
 /** Raises one of a managed service's units, for every component that shares it. */
@@ -54,11 +59,9 @@ export function addUnits(context: RemedyContext, node: ResolvedNode, need: Need)
   if (quota === undefined) return null;
   const { control, users } = quota;
   const units = availableUnits(control, control.value * excessOf(need));
-  const { title, settings, isPrerequisite } = changeUnits(
-    control,
-    units,
-    users.length > 1 ? "the region" : context.nameOf(node),
-  );
+  const { settings, isPrerequisite } = changeUnits(control, units, "");
+  const members = changedWith(context, node);
+  const titleFor: TitleFor = ({ each }) => changeUnits(control, units, users.length > 1 ? "the region" : each).title;
   const raise = (design: Design, id: string): Design => {
     const current = design.nodes.get(id)?.settings ?? {};
     // One unit can default to another, as read units do to write units, but must not grow with it.
@@ -72,9 +75,13 @@ export function addUnits(context: RemedyContext, node: ResolvedNode, need: Need)
   const needsApproval = isPrerequisite && control.steps === undefined;
   const tradeOff = needsApproval ? approval : "Idle capacity can be billed, so add it as load grows.";
   return {
-    ...context.setting(node, { type: isPrerequisite ? "quota" : "units", title, tradeOff }, {}),
+    ...context.setting(
+      node,
+      { type: isPrerequisite ? "quota" : "units", ...titled(context, members, titleFor), tradeOff },
+      {},
+    ),
     remaining: control.value / units,
-    apply: (design) => users.reduce(raise, design),
+    apply: (design) => [...users, ...nodeIdsOf(members)].reduce(raise, design),
   };
 }
 
@@ -95,22 +102,27 @@ export function raiseAssumedCapacity(context: RemedyContext, node: ResolvedNode,
   if (hasSetCapacity(context.original(node))) return null;
   const { concurrency } = required(node.serving, "serving");
   const factor = Math.min(Math.ceil(concurrency * excessOf(need)), maximumOf(node, "concurrency")) / concurrency;
-  const title = `Confirm the capacity of ${context.nameOf(node)}`;
-  return { ...context.setting(node, { type: "limit", title }, scaledWorkers(node, factor)), remaining: 1 / factor };
+  const titleFor: TitleFor = ({ name }) => `Confirm the capacity of ${name}`;
+  return {
+    ...changeMembers(context, node, { type: "limit", titleFor }, scaledWorkers(node, factor)),
+    remaining: 1 / factor,
+  };
 }
 
 /** Every member of a quorum applies every write, so only more clusters add capacity. One component stands for them. */
 export function splitQuorum(context: RemedyContext, node: ResolvedNode, need: Need): Remedy {
   const clusters = Math.ceil(excessOf(need) * (need.growth ?? 1));
   const name = context.nameOf(node);
+  const titleFor: TitleFor = ({ each }) =>
+    `Split the keys of ${each} across ${formatCount(clusters)} independent clusters`;
   const text = {
     type: "shards",
-    title: `Split the keys of ${name} across ${formatCount(clusters)} independent clusters`,
+    titleFor,
     tradeOff:
       "Locks and transactions can't span clusters. To avoid that, cache reads in the callers, or take it off the request path.",
     assumptions: [`The cost includes only one cluster of ${name}, unless you entered its price.`],
   } as const;
-  return context.setting(node, text, scaledWorkers(node, clusters), clusters);
+  return changeMembers(context, node, text, scaledWorkers(node, clusters), clusters);
 }
 
 export function raiseBandwidth(context: RemedyContext, need: Need): Remedy | null {
@@ -144,8 +156,13 @@ export function enlargePool(context: RemedyContext, need: Need): Remedy | null {
 export function raiseConnectionLimit(context: RemedyContext, database: ResolvedNode, need: Need): Remedy {
   const current = connectionUsage(context.compiled).find(({ node }) => node === need.node)?.limit ?? maxConnections;
   const limit = Math.min(maxConnections, 100 * Math.ceil((current * excessOf(need)) / 100));
-  const title = `Raise the connection limit of ${context.nameOf(database)} to ${formatCount(limit)}`;
+  const titleFor: TitleFor = ({ each }) => `Raise the connection limit of ${each} to ${formatCount(limit)}`;
   const tradeOff = "Each connection uses database memory, and a new limit can need a restart.";
-  const remedy = context.setting(database, { type: "connection-limit", title, tradeOff }, { maxConnections: limit });
+  const remedy = changeMembers(
+    context,
+    database,
+    { type: "connection-limit", titleFor, tradeOff },
+    { maxConnections: limit },
+  );
   return { ...remedy, remaining: current / limit };
 }

@@ -31,6 +31,8 @@ export interface RemedyText {
   readonly type: RemedyType;
   /** ID of the component that the remedy changes, or that it adds a component in front of. */
   readonly node: string;
+  /** Set if it's for several members of a set: their IDs, including `node`, in file order. */
+  readonly members?: readonly string[];
   /** An imperative phrase, such as "Add a cache in front of Orders". */
   readonly title: string;
   /** The drawback, as one or two sentences. Empty if there is none. */
@@ -39,8 +41,20 @@ export interface RemedyText {
   readonly assumptions: readonly string[];
 }
 
+/** The components that a title names. For one component, both fields are its name. */
+export interface Subject {
+  /** "the three shards" */
+  readonly name: string;
+  /** "each of the three shards" */
+  readonly each: string;
+}
+
+export type TitleFor = (subject: Subject) => string;
+
 /** A change to a design. It applies to the design that it was found for, at any instance counts. */
 export interface Remedy extends RemedyText {
+  /** Returns the title of the same change to other components. */
+  readonly titleFor?: TitleFor;
   /** The predicted utilization of the resource, as a fraction of its utilization without the remedy. */
   readonly remaining: number;
   /** The factor by which routine changes can grow the capacity before this one is due. Default 1. */
@@ -48,7 +62,7 @@ export interface Remedy extends RemedyText {
   /** The count of partitions, shards, or replicas that it sets. If several remedies set one count, the largest wins. */
   readonly size?: number;
   /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
-  readonly consumer?: { readonly id: string; readonly name: string; readonly split: Remedy };
+  readonly consumer?: { readonly ids: readonly string[]; readonly name: string; readonly split: Remedy };
   /** Set if it also scales out another component. `title` leaves that out, for when a later remedy sets the count. */
   readonly alsoScales?: { readonly id: string; readonly title: string };
   /** Names the setting that it changes, if that isn't the size that other remedies of its type set. */
@@ -80,6 +94,8 @@ export interface Need extends Usage {
 /** Returns the factor by which the capacity must grow. */
 export const excessOf = ({ utilization, target }: Need): number => utilization / target;
 
+export const membersOf = ({ node, members = [node] }: RemedyText): readonly string[] => members;
+
 export const isRemedy = (offer: Offer): offer is Remedy => offer !== null && typeof offer !== "string";
 
 /** Whether a change takes no more than a deployment. */
@@ -96,11 +112,13 @@ export const isPermanent = ({ type }: RemedyText): boolean =>
 /** Remedies with the same key size the same thing, so together they're one change. */
 export function changeKey({ remedy, need }: { readonly remedy: Remedy; readonly need: Need | null }): string {
   const isPerResource = ["units", "quota", "limit"].includes(remedy.type);
-  return isPerResource ? `${need?.resource} ${need?.id}` : `${remedy.subject ?? remedy.type} ${remedy.node}`;
+  const [first = remedy.node] = membersOf(remedy);
+  if (!isPerResource) return `${remedy.subject ?? remedy.type} ${first}`;
+  return `${need?.resource} ${need?.id === remedy.node ? first : need?.id}`;
 }
 
 /** Describes remedies with one `changeKey` by the size that results: the largest of a shared resource, or else the last. */
-export function finalChange(remedies: readonly Remedy[]): RemedyText {
+export function finalChange(remedies: readonly Remedy[]): Remedy {
   const final = required(
     maxBy(remedies.toReversed(), ({ size = 0 }) => size),
     "remedy",
@@ -122,5 +140,5 @@ export function withoutReplacedCount(remedy: Remedy, remedies: readonly Remedy[]
 
 /** Whether a remedy only corrects the instance count of a consumer that one of these splits already scales. */
 export function adjustsSplit({ type, node }: RemedyText, remedies: readonly Remedy[]): boolean {
-  return type === "instances" && remedies.some(({ consumer }) => consumer?.id === node);
+  return type === "instances" && remedies.some(({ consumer }) => consumer?.ids.includes(node));
 }

@@ -14,7 +14,8 @@ import { roundUp } from "#src/core/util/precision.ts";
 import { canAddInstances } from "./add-instances.ts";
 import { hasSinglePrimary, hasTopology, isDatabase, isSelfManaged, isSingleThreaded } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
-import { excessOf, type Need, type Remedy } from "./remedy.ts";
+import { changeMembers } from "./peers.ts";
+import { excessOf, type Need, type Remedy, type TitleFor } from "./remedy.ts";
 import type { RemedyContext } from "./remedy-context.ts";
 
 /** Estimates of a server's largest disk. With more data, a restore or a replacement takes too long. */
@@ -138,9 +139,9 @@ export function growDisks(context: RemedyContext, data: StoredData, need: Need):
   const total = Math.min(maxBytes, diskBytes * excessOf(need));
   if (total <= diskBytes) return null;
   const perServer = roundUp(total / instancesOf(node));
-  const title = `Grow the disks of ${context.nameOf(node)} to ${formatBytes(perServer)} each`;
+  const titleFor: TitleFor = ({ name }) => `Grow the disks of ${name} to ${formatBytes(perServer)} each`;
   return {
-    ...context.setting(node, { type: "units", title }, { diskBytes: perServer }),
+    ...changeMembers(context, node, { type: "units", titleFor }, { diskBytes: perServer }),
     remaining: diskBytes / total,
   };
 }

@@ -1,6 +1,6 @@
 import { hasRequests } from "#src/analysis/compile/results/journey-latencies.ts";
 import { withoutScheduledJobs } from "#src/analysis/metrics/worst-journey.ts";
-import { isGradual, type Need, type Remedy } from "#src/analysis/remedies/remedy.ts";
+import { isGradual, membersOf, type Need, type Remedy } from "#src/analysis/remedies/remedy.ts";
 import { firstRemedy, ruledOutFor } from "#src/analysis/remedies/remedy-catalog.ts";
 import { withDisks } from "#src/analysis/remedies/stored-data.ts";
 import type { Trial } from "#src/analysis/remedies/usages.ts";
@@ -60,10 +60,11 @@ export function* buildStep(sizer: Sizer, { today, now, fits, steps }: History, i
   // A component that the step adds has its size from the start.
   const changes = changesOf(fits, index).filter(({ remedy }) => previous.design.nodes.has(remedy.node));
   const earlier = steps.flatMap(({ change }) => change.moves);
-  const moveOf = ({ type, node, title, tradeOff, assumptions }: Remedy, dueAt: number): PlannedMove => ({
+  const moveOf = ({ type, node, members, title, tradeOff, assumptions }: Remedy, dueAt: number): PlannedMove => ({
     ...{ type, node, title, tradeOff, assumptions },
+    ...(members && { members }),
     neededAtLoad: floorLoad(clamp(dueAt, fromLoad, toLoad)),
-    isRepeated: earlier.some((move) => move.type === type && move.node === node),
+    isRepeated: earlier.some((move) => move.type === type && membersOf(move).includes(node)),
   });
   const end = required(fits.at(-1), "step").trial;
   const moves = changes.map((change) => ({
@@ -77,7 +78,8 @@ export function* buildStep(sizer: Sizer, { today, now, fits, steps }: History, i
   let runnerUp: RunnerUp | null = null;
   const other = lead && alternativeTo(lead, fits, toLoad);
   if (lead && other) {
-    const isKept = ({ type, node }: Remedy): boolean => type !== lead.remedy.type || node !== lead.remedy.node;
+    const isKept = ({ type, node }: Remedy): boolean =>
+      type !== lead.remedy.type || !membersOf(lead.remedy).includes(node);
     const [own, chosen] = [
       metricsOf((yield* startWith([...upFront.filter(isKept), other])).trial),
       metricsOf((index === 0 ? yield* startWith(upFront) : start).trial),
@@ -129,7 +131,7 @@ function alternativeTo(
   const excess = (load * (remedy.slack ?? 1)) / dueAt;
   const used = fits.flatMap(({ applied }) => applied.map((each) => each.remedy));
   const isAlternative = ({ type, node, remaining }: Remedy): boolean =>
-    !exceedsTarget(remaining * excess, 1) && !used.some((each) => each.type === type && each.node === node);
+    !exceedsTarget(remaining * excess, 1) && !used.some((each) => each.type === type && membersOf(each).includes(node));
   return firstRemedy(context, { ...need, utilization: need.target * excess }, isAlternative);
 }
 

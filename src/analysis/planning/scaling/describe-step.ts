@@ -1,5 +1,12 @@
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
-import { isGradual, type RemedyType, type RuledOutRemedy, remedyActions } from "#src/analysis/remedies/remedy.ts";
+import { subjectOf } from "#src/analysis/remedies/peers.ts";
+import {
+  isGradual,
+  membersOf,
+  type RemedyType,
+  type RuledOutRemedy,
+  remedyActions,
+} from "#src/analysis/remedies/remedy.ts";
 import type { Resource } from "#src/analysis/remedies/usages.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -122,11 +129,12 @@ interface MoveGroup {
 /** Groups a step's moves by type: failover or the one for its bottleneck first, and then from the most disruptive to the least. */
 export function groupMoves({ change, design, bottleneck }: ScalingStep): readonly MoveGroup[] {
   const forcedNode = bottleneck !== null && "node" in bottleneck ? bottleneck.node : null;
-  const isLead = ({ type, node }: PlannedMove): boolean => type === "redundancy" || node === forcedNode;
+  const isLead = (move: PlannedMove): boolean =>
+    move.type === "redundancy" || membersOf(move).some((id) => id === forcedNode);
   const lead = change.moves.find(isLead)?.type;
   return unique([lead ?? [], Object.keys(remedyActions) as RemedyType[]].flat()).flatMap((type) => {
     const moves = change.moves.filter((move) => move.type === type);
-    const names = formatNames(unique(moves.map(({ node }) => nodeName(design, node))));
+    const names = formatNames(unique(moves.map((move) => subjectOf(design, membersOf(move)).name)));
     const title = moves.length > 1 || type === "repartition" ? `${remedyActions[type]} ${names}` : moves[0]?.title;
     return title === undefined || moves.length === 0 ? [] : { title, moves };
   });
@@ -142,7 +150,9 @@ function mergeByName(
   moves: readonly PlannedMove[],
   textsOf: (move: PlannedMove) => readonly string[],
 ): readonly string[] {
-  const entries = moves.flatMap((move) => textsOf(move).map((text) => ({ text, name: nodeName(design, move.node) })));
+  const entries = moves.flatMap((move) =>
+    textsOf(move).map((text) => ({ text, name: subjectOf(design, membersOf(move)).name })),
+  );
   return [...groupBy(entries, ({ text, name }) => ` ${text}`.replace(` ${name}`, " \n").slice(1))].map(
     ([pattern, group]) => {
       const names = unique(group.map(({ name }) => name));
@@ -166,7 +176,7 @@ function formatChanges({ design, change, sizes, fromLoad, toLoad, checks = [] }:
         fromLoad === 1 &&
         before > 0 &&
         from > before &&
-        !change.moves.some((move) => move.node === node && move.neededAtLoad === 1 && !followsLoad(move)),
+        !change.moves.some((move) => membersOf(move).includes(node) && move.neededAtLoad === 1 && !followsLoad(move)),
     )
     .map(
       ({ node, type, before, from, nouns }) =>

@@ -1,8 +1,10 @@
+import { catalog } from "#library/catalog.ts";
+import { subjectOf } from "#src/analysis/remedies/peers.ts";
+import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { unique } from "#src/core/util/collections.ts";
-import { formatBytes, formatNumber, formatRateOf } from "#src/core/util/format.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
+import { capitalize, formatBytes, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import type { SizeRange, SizeType } from "./scaling-plan.ts";
 
 export const formatRange = (from: string, to: string): string => (from === to ? to : `${from} to ${to}`);
@@ -29,13 +31,19 @@ export const sizeFormatters: Readonly<
   bandwidth: (from, to) => `bandwidth of ${formatRange(`${formatBytes(from)}/s`, `${formatBytes(to)}/s`)}`,
 };
 
+/** Returns a line for each component. Members of a set that have the same sizes share one. */
 export function formatSizes(design: Design, sizes: readonly SizeRange[]): readonly string[] {
-  return unique(sizes.map(({ node }) => node)).map((id) => {
-    const ranges = sizes
+  const rangesOf = (id: string): string =>
+    sizes
       .filter(({ node }) => node === id)
       .map(({ type, nouns, before, from, to, machines }) =>
         machines ? formatRange(machines.from, machines.to) : sizeFormatters[type](before || from, to, nouns),
-      );
-    return `${nodeName(design, id)}: ${ranges.join(", ")}`;
+      )
+      .join(", ");
+  const ids = unique(sizes.map(({ node }) => node));
+  const lines = groupBy(ids, (id) => `${peersOf(design, catalog, id)[0]} ${rangesOf(id)}`);
+  return [...lines.values()].map((members) => {
+    const { each } = subjectOf(design, members);
+    return `${members.length > 1 ? capitalize(each) : each}: ${rangesOf(members[0] ?? "")}`;
   });
 }

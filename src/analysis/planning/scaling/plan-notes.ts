@@ -4,7 +4,9 @@ import { instancesOf, maxInstancesOf } from "#src/analysis/compile/resolve/resol
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import { isDatabase, isSelfManaged, isVendorLimit } from "#src/analysis/remedies/data-access.ts";
 import { currentMachineSize } from "#src/analysis/remedies/machine-size.ts";
+import { changedWith, nodeIdsOf, subjectOf } from "#src/analysis/remedies/peers.ts";
 import { hasSetCapacity, rateLimitOf } from "#src/analysis/remedies/raise-limits.ts";
+import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import { needsDisks, type StoredData, storedDataOf } from "#src/analysis/remedies/stored-data.ts";
 import { resourceKey, type Trial } from "#src/analysis/remedies/usages.ts";
@@ -38,19 +40,23 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
     .filter(({ node }) => given.nodes.has(node.id))
     .map((before) => ({ before, after: context.node(before.node.id), name: context.nameOf(before) }));
   const sizeOf = (node: ResolvedNode): number => maxInstancesOf(node) * currentMachineSize(node);
-  const assumed = nodes.filter(({ before, after }) => {
+  const assumed = nodes.flatMap(({ before, after }) => {
     const node = context.original(after);
     const isDefault = !hasSetCapacity(node) && !hasServicePercentiles(userSettings(node));
-    return isSelfManaged(after) && isDefault && sizeOf(after) > 2 * sizeOf(before);
+    if (!(isSelfManaged(after) && isDefault && sizeOf(after) > 2 * sizeOf(before))) return [];
+    // The first member stands for its set.
+    const members = nodeIdsOf(changedWith(context, after));
+    if (members[0] !== node.id) return [];
+    return { after, name: subjectOf(given, members).name, pronoun: members.length > 1 ? "Each" : "It" };
   });
   const large = assumed
     .filter(({ after }) => maxInstancesOf(after) >= manyInstances[isDatabase(after) ? "database" : "stateless"])
     .sort(descending(({ after }) => sizeOf(after)))
     .slice(0, maxMeasures);
-  const measures = large.map(({ after, name }) => {
+  const measures = large.map(({ after, name, pronoun }) => {
     const data = storedDataOf(end).get(after.node.id);
     if (data && isSizedByData(data, today, end))
-      return `Measure the data in ${name}. It grows to ${formatCount(instancesOf(after))} instances to store ${describeSize(data, end)}`;
+      return `Measure the data in ${name}. ${pronoun} grows to ${formatCount(instancesOf(after))} instances to store ${describeSize(data, end)}`;
     const [count, { utilization = 1 } = {}] = [
       maxInstancesOf(after),
       end.usages().get(resourceKey("capacity", after.node.id)),
@@ -59,7 +65,7 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
     const hint = after.serving?.holdsWorkerWhileWaiting
       ? ". If it mostly waits for its calls, raise its concurrency instead"
       : "";
-    return `Measure ${name}. It grows to ${formatCount(count)} instances because of a default: an instance handles ${rate}, ${after.serving?.concurrency} at a time${hint}`;
+    return `Measure ${name}. ${pronoun} grows to ${formatCount(count)} instances because of a default: an instance handles ${rate}, ${after.serving?.concurrency} at a time${hint}`;
   });
   const others = excluding(assumed, large).map(({ name }) => name);
   const vendors = nodes
@@ -104,7 +110,7 @@ export function dataSizeAssumptions({ remedy, need }: AppliedRemedy, today: Tria
   const addsServers = (remedy.type === "shards" && remedy.subject === undefined) || remedy.type === "scale-out";
   if (need?.resource !== "storage" && !(addsServers && isSizedByData(data, today, end))) return [];
   return [
-    `Data size drives the change to ${nodeName(end.design, remedy.node)}, and that size is a guess: ${describeSize(data, end)}.`,
+    `Data size drives the change to ${subjectOf(end.design, membersOf(remedy)).name}, and that size is a guess: ${describeSize(data, end)}.`,
     'Measure the data first. Then set Current data size, or Record size and Retention, and plan again. In text, write "200 GB of data", or "2 kB items, 90 days retention".',
   ];
 }

@@ -6,14 +6,14 @@ import { originOf } from "#src/analysis/compile/sizing-load.ts";
 import { addRedundancy, repartition } from "#src/analysis/remedies/add-instances.ts";
 import { holdsData } from "#src/analysis/remedies/data-access.ts";
 import { explainLimit } from "#src/analysis/remedies/explain-limit.ts";
-import { isGradual } from "#src/analysis/remedies/remedy.ts";
+import { isGradual, membersOf } from "#src/analysis/remedies/remedy.ts";
 import { ruledOutFor } from "#src/analysis/remedies/remedy-catalog.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import { createTrial, type Trial } from "#src/analysis/remedies/usages.ts";
 import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { keyBy, runToEnd } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { buildStep, floorLoad, metricsOf, needAtLoad, noticeStep, type Schedule } from "./build-step.ts";
@@ -228,7 +228,7 @@ function* withFailover(sizer: Sizer, today: Trial): Search<Fit> {
   const fit = { design: sizer.given, trial: sizer.evaluate(sizer.given, 1) ?? today, applied: [], stuck: [] };
   const context = new RemedyContext(today);
   const singlePoints = today.analysis.loadIndependent.outages.details().singlePoints.map(({ node }) => node);
-  const added = today.compiled.resolved.nodes.flatMap((node) => {
+  const perNode = today.compiled.resolved.nodes.flatMap((node) => {
     const { id } = node.node;
     const isOnlyCopy =
       holdsData(node) &&
@@ -241,5 +241,6 @@ function* withFailover(sizer: Sizer, today: Trial): Search<Fit> {
         : null;
     return remedy === null ? [] : { remedy, context, need: null, dueAt: 1 };
   });
+  const added = [...keyBy(perNode, ({ remedy }) => membersOf(remedy)[0]).values()];
   return (added.length > 0 ? yield* withRemedies(sizer, fit, added) : null) ?? fit;
 }

@@ -73,6 +73,7 @@ function sizesOf({ compiled: { resolved } }: Trial, id: string): readonly Size[]
 function countOf(node: ResolvedNode): Partial<Record<SizeType, unknown>> {
   const { kind, settings, serving } = node;
   const [instances, shards] = [Number(settings["instances"] ?? 1), kind.role === "store" && settings["shards"]];
+  if (kind.id === "shard") return { shards: instances };
   if (serving?.autoscaling) return { "max-instances": serving.autoscaling.maxInstances };
   if (kind.id === "serverless-function") return { concurrency: instances * Number(serving?.concurrency) };
   return isMetered(node) ? { capacity: instances * Number(serving?.capacityPerSecond) } : { instances, shards };

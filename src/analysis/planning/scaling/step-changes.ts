@@ -1,5 +1,12 @@
 import { addUnits } from "#src/analysis/remedies/raise-limits.ts";
-import { changeKey, finalChange, isGradual, isRoutine, type RemedyText } from "#src/analysis/remedies/remedy.ts";
+import {
+  changeKey,
+  finalChange,
+  isGradual,
+  isRoutine,
+  membersOf,
+  type RemedyText,
+} from "#src/analysis/remedies/remedy.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import { ascending, groupBy, minBy, unique } from "#src/core/util/collections.ts";
 import { formatMultiple, inSentence } from "#src/core/util/format.ts";
@@ -45,8 +52,8 @@ function finalText(changes: readonly AppliedRemedy[], end: RemedyContext): Remed
 
 /** All of a vendor's limits are one line. */
 function lineKey(change: AppliedRemedy): string {
-  const { type, node } = change.remedy;
-  return type === "quota" || type === "units" ? `vendor ${node}` : changeKey(change);
+  const { type } = change.remedy;
+  return type === "quota" || type === "units" ? `vendor ${membersOf(change.remedy)[0]}` : changeKey(change);
 }
 
 /** Joins titles around the words that they share: "Request 10 read units and 5 write units for Orders". */

@@ -2,12 +2,20 @@ import { primaryOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import { instancesOf, type ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { addCache } from "#src/analysis/remedies/add-cache.ts";
 import { instancesFor } from "#src/analysis/remedies/add-instances.ts";
-import { hasSinglePrimary, holdsData, isSelfManaged } from "#src/analysis/remedies/data-access.ts";
+import { hasSinglePrimary, holdsData, isSelfManaged, shardsOf } from "#src/analysis/remedies/data-access.ts";
 import { addReplicas, addShards } from "#src/analysis/remedies/database-remedies.ts";
 import { batchWrites } from "#src/analysis/remedies/defer-writes.ts";
 import { lastingRemedy, savesWork } from "#src/analysis/remedies/lasting-remedy.ts";
 import { currentMachineSize, resize } from "#src/analysis/remedies/machine-size.ts";
-import { excessOf, isGradual, isRemedy, type Need, type Offer, type Remedy } from "#src/analysis/remedies/remedy.ts";
+import {
+  excessOf,
+  isGradual,
+  isRemedy,
+  membersOf,
+  type Need,
+  type Offer,
+  type Remedy,
+} from "#src/analysis/remedies/remedy.ts";
 import { firstRemedy, smallCluster } from "#src/analysis/remedies/remedy-catalog.ts";
 import type { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import { growDisks, storedDataOf } from "#src/analysis/remedies/stored-data.ts";
@@ -39,11 +47,10 @@ function* plannedOffers(context: RemedyContext, need: Need, trial: Trial, target
   if (goal === undefined || !holdsData(node)) return;
   const planned = target.applied
     .map(({ remedy }) => remedy)
-    .filter(({ node: id }) => id === need.node || id === primary.node.id);
+    .filter((remedy) => membersOf(remedy).some((id) => id === need.node || id === primary.node.id));
   const last = (type: Remedy["type"]): Remedy | undefined => planned.findLast((remedy) => remedy.type === type);
-  const shards = Number(nodeById.get(primary.node.id)?.settings["shards"]);
-  const split = (): Offer =>
-    shards > Number(primary.settings["shards"]) ? addShards(context, primary, need, shards) : null;
+  const shards = shardsOf(nodeById.get(primary.node.id) ?? primary);
+  const split = (): Offer => (shards > shardsOf(primary) ? addShards(context, primary, need, shards) : null);
 
   if (need.resource === "storage") {
     const data = storedDataOf(trial).get(need.node);
