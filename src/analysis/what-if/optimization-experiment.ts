@@ -25,6 +25,8 @@ export interface ExperimentMetrics {
 interface Experiment {
   readonly optimization: OptimizationId;
   readonly node: string;
+  /** Set if the experiment changes several members of a set: their IDs, including `node`. */
+  readonly members?: readonly string[];
   /** The journey that calls the component most often. Null if no journey calls it synchronously. */
   readonly journey: string | null;
   readonly before: ExperimentMetrics;

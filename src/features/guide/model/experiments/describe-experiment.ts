@@ -1,6 +1,7 @@
+import { subjectOf } from "#src/analysis/remedies/peers.ts";
 import type { OptimizationExperiment, SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { capitalize, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
@@ -15,8 +16,11 @@ const verdictLabels = {
 };
 
 /** Returns a name such as "Adding a cache in front of Orders". */
-export function formatExperimentName(design: Design, { optimization, node }: OptimizationExperiment): string {
-  return capitalize(`${optimizations[optimization].title} ${nodeName(design, node)}`);
+export function formatExperimentName(
+  design: Design,
+  { optimization, node, members = [node] }: OptimizationExperiment,
+): string {
+  return capitalize(`${optimizations[optimization].title} ${subjectOf(design, members).name}`);
 }
 
 export function formatExperimentHeadline(design: Design, experiment: OptimizationExperiment): string {

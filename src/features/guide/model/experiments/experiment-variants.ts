@@ -2,9 +2,10 @@ import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design
 import { addCache } from "#src/analysis/remedies/add-cache.ts";
 import { addCdn } from "#src/analysis/remedies/add-cdn.ts";
 import { addInstances, instancesFor } from "#src/analysis/remedies/add-instances.ts";
-import { isDatabase } from "#src/analysis/remedies/data-access.ts";
+import { isDatabase, shardsOf } from "#src/analysis/remedies/data-access.ts";
 import { addReplicas, addShards, servesReadsFromReplicas } from "#src/analysis/remedies/database-remedies.ts";
 import { machineSizes, resize } from "#src/analysis/remedies/machine-size.ts";
+import { changeMembers } from "#src/analysis/remedies/peers.ts";
 import { pinGuesses } from "#src/analysis/remedies/pin-guesses.ts";
 import { isRemedy, type Need, type Offer } from "#src/analysis/remedies/remedy.ts";
 import type { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
@@ -27,6 +28,8 @@ export interface Variants {
   readonly amounts: readonly number[];
   /** The amount to propose. By default, it's the smallest that meets the utilization target. */
   readonly assumedAmount?: number | undefined;
+  /** Set if it changes several members of a set. */
+  readonly members: readonly string[] | undefined;
   build(amount: number): Design | null;
 }
 
@@ -50,13 +53,13 @@ export function variantsOf(
       const remedy = offer(amount);
       return isRemedy(remedy) ? pinGuesses(remedy.apply(design)) : null;
     };
-    return isRemedy(first) ? { amounts, assumedAmount, build } : first;
+    return isRemedy(first) ? { amounts, assumedAmount, members: first.members, build } : first;
   };
   switch (id) {
     case "index": {
       const indexed = { scanRatio: 0, indexes: Number(settings["indexes"] ?? 0) + 1 };
       return variants(
-        () => context.setting(node, { type: "limit", title: "Add an index" }, indexed),
+        () => changeMembers(context, node, { type: "limit", titleFor: () => "Add an index" }, indexed),
         settings["scanRatio"] ? [0, 1] : [],
       );
     }
@@ -88,9 +91,6 @@ export function variantsOf(
       return variants((count) => addReplicas(context, node, need, count), counts);
     }
     case "shards":
-      return variants(
-        (count) => addShards(context, node, need, count),
-        settings["shards"] === 1 ? [1, 2, 4, 8, 16] : [],
-      );
+      return variants((count) => addShards(context, node, need, count), shardsOf(node) === 1 ? [1, 2, 4, 8, 16] : []);
   }
 }

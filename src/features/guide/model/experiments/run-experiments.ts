@@ -53,6 +53,7 @@ export function* runExperiments(
     const found: PlannedExperiment[] = [];
     for (const target of targets) {
       const { node, metrics } = target;
+      if (found.some(({ variants }) => membersIn(variants)?.includes(node.node.id))) continue;
       const variants = variantsOf(id, { design, context, node, utilization: metrics.utilization });
       if (variants !== null && found.push({ id, target, variants }) === targetLimit) break;
     }
@@ -65,6 +66,10 @@ export function* runExperiments(
     if (experiment !== null) experiments.push(experiment);
   }
   return succeed(experiments.sort(descending((item) => Number(item.verdict === "pays"))));
+}
+
+function membersIn(variants: Variants | string): readonly string[] | undefined {
+  return typeof variants === "string" ? undefined : variants.members;
 }
 
 /** Returns the nodes that receive traffic, highest utilization first. */
@@ -107,7 +112,8 @@ function runExperiment(
   load: number,
 ): OptimizationExperiment | null {
   const { node, journey, metrics: before } = target;
-  const common = { optimization: id, node: node.node.id, journey, before };
+  const members = membersIn(variants);
+  const common = { optimization: id, node: node.node.id, ...(members && { members }), journey, before };
   if (typeof variants === "string") return { ...common, verdict: "ruled-out", reason: variants };
   const [currentAmount = 0, ...largerAmounts] = variants.amounts;
   const candidates = largerAmounts.flatMap((amount) => {
