@@ -1,3 +1,4 @@
+import { siblingShards } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import { instancesOf, type ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { billedStorage } from "#src/analysis/compile/results/cost/monthly-usage.ts";
@@ -57,7 +58,8 @@ export const storedDataOf = memoize((variant: Variant): ReadonlyMap<string, Stor
     const node = compiled.resolved.nodeById.get(store.node);
     if (node === undefined || !isDatabase(node)) continue;
     const copies = storedCopiesOf(compiled, node);
-    const size = sizeAt(store, copies, load, growth.horizonDays, hasDefaultRecordSize(node, store));
+    const defaultBytes = maxAssumedBytes / siblingShards(compiled.resolved, node).length;
+    const size = sizeAt(store, { copies, defaultBytes }, load, growth.horizonDays, hasDefaultRecordSize(node, store));
     const perServer = design.requirements.shardBytes ?? maxServerBytes(node);
     const maxBytes = Math.max(perServer * instancesOf(node), store.diskBytes ?? 0);
     const isSized = hasSizedDisks(node);
@@ -79,14 +81,14 @@ function hasDefaultRecordSize({ node, settings }: ResolvedNode, { entities }: St
 
 function sizeAt(
   store: StoreGrowthReport,
-  copies: number,
+  { copies, defaultBytes }: { readonly copies: number; readonly defaultBytes: number },
   load: number,
   horizonDays: number,
   isDefaultRecord: boolean,
 ): DataSize {
   const { storedBytes, retentionDays, recordsPerDay } = store;
   if (recordsPerDay === 0) return { bytes: storedBytes, basis: "that no writes add records", isGuess: false };
-  const todayBytes = storedBytes || maxAssumedBytes * copies;
+  const todayBytes = storedBytes || defaultBytes * copies;
   const scaled = {
     bytes: todayBytes * load,
     basis: `that ${storedBytes > 0 ? "today's" : "a default of"} ${formatBytes(todayBytes / copies)} grows in proportion to traffic`,
