@@ -1,5 +1,5 @@
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
-import { subjectOf } from "#src/analysis/remedies/peers.ts";
+import { namesBySet, subjectOf } from "#src/analysis/remedies/peers.ts";
 import {
   isGradual,
   membersOf,
@@ -134,7 +134,7 @@ export function groupMoves({ change, design, bottleneck }: ScalingStep): readonl
   const lead = change.moves.find(isLead)?.type;
   return unique([lead ?? [], Object.keys(remedyActions) as RemedyType[]].flat()).flatMap((type) => {
     const moves = change.moves.filter((move) => move.type === type);
-    const names = formatNames(unique(moves.map((move) => subjectOf(design, membersOf(move)).name)));
+    const names = formatNames(unique(namesBySet(design, moves.flatMap(membersOf))));
     const title = moves.length > 1 || type === "repartition" ? `${remedyActions[type]} ${names}` : moves[0]?.title;
     return title === undefined || moves.length === 0 ? [] : { title, moves };
   });
@@ -151,12 +151,17 @@ function mergeByName(
   textsOf: (move: PlannedMove) => readonly string[],
 ): readonly string[] {
   const entries = moves.flatMap((move) =>
-    textsOf(move).map((text) => ({ text, name: subjectOf(design, membersOf(move)).name })),
+    textsOf(move).map((text) => ({ text, move, name: subjectOf(design, membersOf(move)).name })),
   );
   return [...groupBy(entries, ({ text, name }) => ` ${text}`.replace(` ${name}`, " \n").slice(1))].map(
     ([pattern, group]) => {
-      const names = unique(group.map(({ name }) => name));
-      const each = names.length === 1 ? "" : pattern.startsWith("\n") ? "Each of " : "each of ";
+      const [first = "", second] = unique(group.map(({ text }) => text));
+      if (second === undefined) return first;
+      const names = namesBySet(
+        design,
+        group.flatMap(({ move }) => membersOf(move)),
+      );
+      const each = pattern.startsWith("\n") ? "Each of " : "each of ";
       return pattern.replace("\n", () => each + formatNames(names, 6));
     },
   );

@@ -4,7 +4,7 @@ import { instancesOf, maxInstancesOf } from "#src/analysis/compile/resolve/resol
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import { isDatabase, isSelfManaged, isVendorLimit } from "#src/analysis/remedies/data-access.ts";
 import { currentMachineSize } from "#src/analysis/remedies/machine-size.ts";
-import { changedWith, nodeIdsOf, subjectOf } from "#src/analysis/remedies/peers.ts";
+import { changedWith, namesBySet, nodeIdsOf, subjectOf } from "#src/analysis/remedies/peers.ts";
 import { hasSetCapacity, rateLimitOf } from "#src/analysis/remedies/raise-limits.ts";
 import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
@@ -47,7 +47,7 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
     // The first member stands for its set.
     const members = nodeIdsOf(changedWith(context, after));
     if (members[0] !== node.id) return [];
-    return { after, name: subjectOf(given, members).name, pronoun: members.length > 1 ? "Each" : "It" };
+    return { after, members, name: subjectOf(given, members).name, pronoun: members.length > 1 ? "Each" : "It" };
   });
   const large = assumed
     .filter(({ after }) => maxInstancesOf(after) >= manyInstances[isDatabase(after) ? "database" : "stateless"])
@@ -67,7 +67,10 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
       : "";
     return `Measure ${name}. ${pronoun} grows to ${formatCount(count)} instances because of a default: an instance handles ${rate}, ${after.serving?.concurrency} at a time${hint}`;
   });
-  const others = excluding(assumed, large).map(({ name }) => name);
+  const others = namesBySet(
+    given,
+    excluding(assumed, large).flatMap(({ members }) => members),
+  );
   const vendors = nodes
     .filter(
       ({ after }) =>
