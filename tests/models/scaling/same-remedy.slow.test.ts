@@ -44,23 +44,27 @@ test.each(cases)(
 
     const { applied } = runToEnd(fitLoad(planSizer(design, catalog, 0.3), { design, applied: [] }, load));
     const planned =
-      applied.find(({ need, remedy }) => need?.node === id && remedy.type !== "redundancy") ?? expect.unreachable(id);
+      applied.find(({ remedy }) => remedy.node === id && remedy.type !== "redundancy") ?? expect.unreachable(id);
     const expected = changeOf(fixOf(planned.context.design, planned.remedy).edit);
     expect(expected).toBeDefined();
+    // A drawn replica that's busier than its primary decides the size of both.
+    const busy = planned.need?.node;
 
     const { analysis } = unwrap(variantOrProblems({ design, catalog }, {}, load));
     const { risks } = reportForRules(analysis, catalog, load, new Set());
     const risk = risks.find(
-      ({ rule, nodes }) => ["structure.saturated", "node.rejects"].includes(rule) && nodes[0] === id,
+      ({ rule, nodes }) => ["structure.saturated", "node.rejects"].includes(rule) && nodes[0] === busy,
     );
     expect(changeOf(risk?.fix?.edit)).toEqual(expected);
 
     const spike = unwrap(
       runToEnd(timedImpact({ design, catalog }, [{ type: "traffic", amount: load, forMs: 600_000 }], 1)),
     );
-    expect(changeOf(capacityFixes(spike, overloadedBy(spike)).find(({ node }) => node === id)?.edit)).toEqual(expected);
+    expect(changeOf(capacityFixes(spike, overloadedBy(spike)).find(({ node }) => node === busy)?.edit)).toEqual(
+      expected,
+    );
 
-    if (planned.remedy.type !== "larger-machine") return;
+    if (planned.remedy.type !== "larger-machine" || busy !== id) return;
     const experiment = unwrap(runToEnd(runExperiments(design, catalog, { remedy: "larger", load }))).find(
       ({ node }) => node === id,
     );
