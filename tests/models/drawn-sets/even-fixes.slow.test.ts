@@ -75,7 +75,7 @@ function expectEqual(design: Design, groups: readonly (readonly string[])[], tit
   }
 }
 
-describe.each(drawings)("at 10× load, with %s", (_, text, ...groups) => {
+describe.for(drawings)("at 10× load, with %s", ([, text, ...groups]) => {
   const design = sketchFrom(text);
 
   test("each fix leaves equal components equal, and gives the result and price that it promised", () => {
