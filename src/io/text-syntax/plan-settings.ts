@@ -75,7 +75,9 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
   if (replicas !== undefined) {
     const { count, purpose } = replicas;
     const factorKey = replicationFactorKey(kind);
-    if (has("replicasPerShard") !== undefined) {
+    // Released text gives a Shard standbys, so only "read replicas" means its replicas.
+    const areStandbys = kind === "shard" && purpose !== "read";
+    if (has("replicasPerShard") !== undefined && !areStandbys) {
       assignments.push(["replicasPerShard", count, "replicas"]);
       if (purpose !== "failover" && count > 0) assignments.push(["readFrom", "replicas", "replicas"]);
     } else if (factorKey !== undefined || kind === "search-index") {

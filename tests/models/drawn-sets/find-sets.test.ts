@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { callRates } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { present } from "../design-reports.ts";
 
 const app = "users reads 900/s writes 100/s -> api";
 
@@ -90,8 +92,13 @@ describe("a database above its shards", () => {
   });
 
   it("follows a connection whose mode the user set", () => {
-    expect(ratesTo("postgres; postgres -> shard 1: async; postgres -> shard 2: async")).toEqual([
-      100, 100,
-    ]);
+    expect(ratesTo("postgres; postgres -> shard 1: async; postgres -> shard 2: async")).toEqual([100, 100]);
   });
+});
+
+it.each([
+  ["with 2 replicas", { standbys: 2 }],
+  ["with 2 read replicas", { replicasPerShard: 2, readFrom: "replicas" }],
+])("a shard %s has the settings %j", (phrase, settings) => {
+  expect(userSettings(present(sketchFrom(`api -> shard ${phrase}`).nodes.get("shard")))).toEqual(settings);
 });
