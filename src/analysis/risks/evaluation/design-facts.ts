@@ -12,6 +12,7 @@ import {
   type ResolvedEdge,
   type ResolvedNode,
 } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import {
   explainFixedInstances,
   explainShardedScaling,
@@ -153,6 +154,21 @@ class LazyNodeFacts implements NodeFacts {
 
   get isHotShard(): boolean {
     return this.facts.analysis.loadIndependent.hotShards.has(this.node.index);
+  }
+
+  get isLabel(): boolean {
+    return this.node.isLabel === true;
+  }
+
+  get withEquals(): NodeFacts["withEquals"] {
+    return equalsSubject(this.facts.resolved.design, this.id);
+  }
+
+  get shardFraction(): number {
+    const set = this.facts.resolved.sets.get(this.id);
+    if (set?.sort !== "shards" || this.role !== "store") return 1;
+    const total = sumBy(set.members, (id) => this.facts.part(id).metrics.demandPerSecond);
+    return this.metrics.demandPerSecond / total || 1 / set.members.length;
   }
 
   get saturationLoad(): number {

@@ -48,8 +48,12 @@ export interface JourneyFacts extends JourneyReport {
 export interface NodeFacts {
   readonly id: string;
   readonly name: string;
+  /** Names it together with the members of its set that have equal settings, or alone if there are none. */
+  readonly withEquals: Subject;
   readonly kind: string;
   readonly role: Role;
+  /** Whether it's a database that only names its shards. Its role is then that of a router. */
+  readonly isLabel: boolean;
   /** The node as defined in the file, without defaults. */
   readonly definition: DesignNode;
   /** Settings with defaults applied. */
@@ -65,6 +69,8 @@ export interface NodeFacts {
   readonly electsLeader: boolean;
   /** Whether the node is or contains a shard that gets much more traffic than the others. */
   readonly isHotShard: boolean;
+  /** For one of several drawn shards of a data store, the fraction of their requests that it gets. Otherwise 1. */
+  readonly shardFraction: number;
   /** The data store that a replica replicates, or else the node itself. */
   readonly primary: NodeFacts;
   /** Whether a scenario has flushed this cache. */
@@ -104,6 +110,15 @@ export interface NodeFacts {
     readonly kind: string;
     readonly availability: number;
   }[];
+}
+
+/** One or more components, as a sentence names them. */
+export interface Subject {
+  /** Examples: "the three shards", or "Server 1 to 4". */
+  readonly name: string;
+  /** The name at the start of a sentence. A name that the user chose keeps its case. */
+  readonly capitalized: string;
+  readonly count: number;
 }
 
 export interface VisitFacts {
