@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
@@ -9,6 +9,7 @@ import { findById, indexById, unique } from "#src/core/util/collections.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { blockedCallerOf } from "./blocked-caller.ts";
+import { equallyLoaded, limitSubject, startSentence, subjectOfAll } from "./equal-components.ts";
 import { formatThroughput, limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
 import { formatLimitingResource, type LoadState, loadStateOf } from "./text/utilization-text.ts";
@@ -16,7 +17,9 @@ import { formatLimitingResource, type LoadState, loadStateOf } from "./text/util
 export interface BottleneckRow {
   /** The ID in the report, which can belong to a database's replicas. */
   readonly id: string;
-  /** The component's name, followed by the limiting resource if that isn't its servers. */
+  /** The IDs of the equally loaded members of its set, which share this row. It includes `id`. */
+  readonly members: readonly string[];
+  /** The component's or set's name, followed by the limiting resource if that isn't its servers. */
   readonly name: string;
   readonly utilization: number;
   readonly state: LoadState;
@@ -29,14 +32,20 @@ export interface BottleneckRow {
 }
 
 /** Returns the first components to saturate as load grows. The first row is that of `bottleneckOf`. */
-export function bottleneckRows(design: Design, report: HeadlineReport, count: number): readonly BottleneckRow[] {
+export function bottleneckRows(
+  design: Design,
+  report: HeadlineReport,
+  count: number,
+  { isInSentence = false } = {},
+): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
   const nodes = indexById(report.nodes);
   const [rejecting] = rejectingLimits(report);
-  return firstToSaturate(report, count).map((point) => {
+  return firstToSaturate(design, report, count).map((point) => {
     const node = nodes.get(point.node);
     const resource = formatLimitingResource(design, point, node);
-    const name = nodeName(design, point.node);
+    const members = equallyLoaded(design, report, point.node);
+    const name = subjectOfAll(design, members)[isInSentence ? "name" : "capitalized"];
     const limiting =
       point.resource === "servers" || point.resource === "rate-limit"
         ? node
@@ -49,10 +58,11 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
     const impliesUtilization = isRelieved && blockedCallerOf(point, report) === undefined;
     return {
       id: point.node,
+      members,
       name: resource === null ? name : `${name}: ${resource}`,
       utilization,
       state: limiting ? loadStateOf(limiting) : "ok",
-      ...(node?.blockedBy !== undefined && { blockedBy: nodeName(design, node.blockedBy) }),
+      ...(node?.blockedBy !== undefined && { blockedBy: limitSubject(design, report, node.blockedBy).name }),
       unthrottledUtilization: impliesUtilization ? report.load / point.load : null,
       saturatesAtPerSecond: isUnknown ? null : point.load * peakRate,
     };
@@ -62,7 +72,7 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
 /** If a row's saturation point is unknown, says which side of the current load it's on. */
 export function formatSaturationPoint(
   report: HeadlineReport,
-  { saturatesAtPerSecond, utilization }: BottleneckRow,
+  { saturatesAtPerSecond, utilization }: Pick<BottleneckRow, "saturatesAtPerSecond" | "utilization">,
 ): string {
   return saturatesAtPerSecond === null
     ? `${saturates(utilization) ? "under" : "over"} ${formatRateOf(report.load * peakRateOf(report))}`
@@ -75,14 +85,21 @@ function rejectingLimits(report: HeadlineReport): readonly SaturationPointReport
   return limitsOf(report).breakingLoads.filter(({ node }) => limits.has(node));
 }
 
-/** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
-function firstToSaturate(report: HeadlineReport, count: number): readonly SaturationPointReport[] {
-  const points = new Map<string, SaturationPointReport>();
+/** Returns one saturation point per component or set, so that a database and its replicas don't take two rows. */
+export function firstToSaturate(
+  design: Design,
+  report: HeadlineReport,
+  count: number,
+): readonly SaturationPointReport[] {
+  const points: SaturationPointReport[] = [];
+  const listed = new Set<string>();
   for (const point of limitsOf(report).breakingLoads) {
-    if (points.size === count) break;
-    if (!points.has(ownerId(point.node))) points.set(ownerId(point.node), point);
+    if (points.length === count) break;
+    if (listed.has(ownerId(point.node))) continue;
+    points.push(point);
+    for (const id of equallyLoaded(design, report, point.node)) listed.add(ownerId(id));
   }
-  return [...points.values()];
+  return points;
 }
 
 /** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */
@@ -105,10 +122,10 @@ export function describeBottlenecks(
   if (withoutScaling !== "") sentences.push(withoutScaling);
   const rows = bottleneckRows(design, report, count);
   const rejecting = nodeNames(design, unique(rejectingLimits(report).map(({ node }) => node)));
-  const relieved = rows.flatMap(({ id, unthrottledUtilization }) =>
+  const relieved = rows.flatMap(({ members, unthrottledUtilization }) =>
     unthrottledUtilization === null
       ? []
-      : `${nodeName(design, id)} would be at ${formatUtilization(unthrottledUtilization)}`,
+      : `${subjectOfAll(design, members).name} would be at ${formatUtilization(unthrottledUtilization)}`,
   );
   if (relieved.length > 0)
     sentences.push(
@@ -116,10 +133,12 @@ export function describeBottlenecks(
       `With them, ${joinWithAnd(relieved)}.`,
     );
   const victims = rows.filter(({ blockedBy }) => blockedBy !== undefined);
-  sentences.push(...victims.map(({ id, blockedBy }) => `${nodeName(design, id)} is blocked by ${blockedBy}.`));
-  const blocked = firstToSaturate(report, count).find(({ waitsFor }) => waitsFor !== undefined);
+  for (const { members, blockedBy } of victims)
+    sentences.push(`${startSentence(subjectOfAll(design, members), "is", "are")} blocked by ${blockedBy}.`);
+  const blocked = firstToSaturate(design, report, count).find(({ waitsFor }) => waitsFor !== undefined);
   if (victims.length === 0 && blocked?.waitsFor !== undefined) {
-    sentences.push(`${nodeName(design, blocked.node)} saturates by waiting for ${nodeName(design, blocked.waitsFor)}.`);
+    const subject = startSentence(limitSubject(design, report, blocked.node), "saturates", "saturate");
+    sentences.push(`${subject} by waiting for ${limitSubject(design, report, blocked.waitsFor).name}.`);
   }
   return sentences;
 }

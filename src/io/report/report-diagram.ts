@@ -2,6 +2,8 @@ import { colorProperties } from "#src/analysis/appearance/palette.ts";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import type { ComparedLoads } from "#src/analysis/comparison/option-comparison.ts";
+import { firstToSaturate } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { limitSubject } from "#src/analysis/metrics/equal-components.ts";
 import { limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatOutageName } from "#src/analysis/what-if/format-what-if.ts";
@@ -143,9 +145,9 @@ export function buildReportDiagram(
 function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiagram, "name" | "flowchart" | "alt"> {
   const { design, catalog, report } = context;
   const flowchart = writeMermaid(design, catalog, report, { hasMetrics: true });
-  const bottlenecks = limitsOf(report)
-    .breakingLoads.slice(0, 3)
-    .map(({ node, load }) => `${nodeName(design, node)} at ${formatRateAtLoad(report, load)}`);
+  const bottlenecks = firstToSaturate(design, report, 3).map(
+    ({ node, load }) => `${limitSubject(design, report, node).name} at ${formatRateAtLoad(report, load)}`,
+  );
   return {
     name,
     flowchart: flowchart ?? "",

@@ -4,6 +4,7 @@ import type { DataReport } from "#src/core/results/data-report.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDays, formatDurationMs } from "#src/core/util/format.ts";
 import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
+import { namesBySet } from "../equal-components.ts";
 import { describeFullRecovery, growthLimitTitles } from "./data-text.ts";
 
 /** A summary of data risks: the most severe as a headline without a period, and the others as sentences. */
@@ -114,5 +115,6 @@ function missedFailover(design: Design, { stores }: DataReport): readonly string
 function withoutBackup(design: Design, { stores }: DataReport): readonly string[] {
   const unprotected = stores.filter(({ allLost }) => allLost?.lossMs === null);
   if (unprotected.length === 0) return [];
-  return [`No backup is set for ${summarizeNames(unprotected.map(({ node }) => nodeName(design, node)))}`];
+  const ids = unprotected.map(({ node }) => node);
+  return [`No backup is set for ${summarizeNames(namesBySet(design, ids))}`];
 }

@@ -29,6 +29,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
+import { limitSubject } from "../equal-components.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -275,8 +276,12 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
   }
   const overloaded = itemById(report.nodes, verdict.overloads?.[0]?.node);
   if (overloaded?.limitBasis !== undefined) return formatExceededLimit(design, overloaded);
-  if (overloaded !== undefined)
-    return `${nodeName(design, overloaded.id)} is saturated${hasAssumedLimit(design, report, overloaded.id) ? " at its assumed capacity" : ""}`;
+  if (overloaded !== undefined) {
+    const subject = limitSubject(design, report, overloaded.id);
+    const capacity = ` at ${subject.count === 1 ? "its" : "their"} assumed capacity`;
+    const basis = hasAssumedLimit(design, report, overloaded.id) ? capacity : "";
+    return `${subject.name} ${subject.count === 1 ? "is" : "are"} saturated${basis}`;
+  }
   const { id = "", outcome = null } = journeys.find((journey) => !hasSteadyState(journey)) ?? {};
   if (outcome === null) return `${journeyName(design, id)} has no reliable result`;
   return `${journeyName(design, id)} ${isBacklogged(outcome) ? "is overloaded" : "completes no requests"}`;
@@ -290,14 +295,15 @@ export function formatLimitCause(
 ): string {
   if (cause === "latency")
     return journey === null ? "a latency SLO" : `the latency SLO of ${journeyName(design, journey)}`;
-  const name = node === null ? "a component" : nodeName(design, node);
+  const { name, count } = node === null ? { name: "a component", count: 1 } : limitSubject(design, report, node);
   const limitBasis = itemById(report.nodes, node)?.limitBasis;
   if (cause === "saturation" && limitBasis !== undefined) return `the ${limitNames[limitBasis]} of ${name}`;
   if (cause === "saturation" && load < 1 && node !== null && hasAssumedLimit(design, report, node))
     return `the assumed capacity of ${name}`;
   const point = limitsOf(report).breakingLoads.find((each) => each.node === node && each.load <= 1.001 * load);
-  if (cause === "saturation" && point?.isOnePerPartition) return `the partitions that ${name} consumes`;
-  if (cause === "ejection") return `passive ejection of ${name} instances`;
+  if (cause === "saturation" && point?.isOnePerPartition)
+    return `the partitions that ${name} ${count === 1 ? "consumes" : "consume"}`;
+  if (cause === "ejection") return `passive ejection of ${name}${count === 1 ? " instances" : ""}`;
   if (cause !== "saturation") return `a retry storm at ${name}`;
   const resource = saturatingResource(report, node);
   return resource === null ? `saturation of ${name}` : `the ${resource} of ${name}`;

@@ -17,6 +17,7 @@ import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { hasDefaultLimit } from "../assumed-limits.ts";
 import { type DecidingGuess, decidingGuess, formatGuess } from "../deciding-guess.ts";
+import { equallyLoaded, limitSubject, namesBySet, startSentence, subjectOfAll } from "../equal-components.ts";
 import { guessedFlowOf } from "../guessed-flow.ts";
 import {
   bottleneckOf,
@@ -161,34 +162,41 @@ function failureOf(design: Design, report: HeadlineReport): Answer {
   const detail = `${formatFailure(design, report)}.`.replace(/^(availability of|monthly cost is) /, capitalize);
   return {
     tone: overload || verdictStatus(design, report) === "missed" ? "over" : "near",
-    title: overload?.node ? `${problem}, and ${nodeName(design, overload.node)} is overloaded.` : `${problem}.`,
+    title: overload?.node ? `${problem}, and ${describeOverloaded(design, report, overload.node)}.` : `${problem}.`,
     detail,
     ...(overload && { note: asNote(overload) }),
     node: node === undefined ? null : ownerId(node),
   };
 }
 
+function describeOverloaded(design: Design, report: HeadlineReport, id: string): string {
+  const { name, count } = limitSubject(design, report, id);
+  return `${name} ${count === 1 ? "is" : "are"} overloaded`;
+}
+
 function overloadAnswer(design: Design, report: HeadlineReport, overload: Overload): Answer {
   const cause = required(findById(report.nodes, overload.node), "overloaded component");
   const node = ownerId(cause.id);
-  const others = overloadedComponents(report).filter((id) => id !== node);
+  const members = equallyLoaded(design, report, node);
+  const others = excluding(overloadedComponents(report), members);
   const timeout = report.verdict.overloadTimeout;
   const retries = cause.retryZone === "unstable" ? ", and retries add load" : "";
   const reason =
     timeout &&
     !cause.limitBasis &&
-    `${formatTimeout(design, timeout)}, so even the requests that it handles fail${retries}.`;
+    `${formatTimeout(design, timeout)}, so even the requests that ${members.length === 1 ? "it handles" : "they handle"} fail${retries}.`;
   const first = others.find((id) => id === bottleneckOf(report) && !saturatesFirst(report, node));
   const missing = journeysMissingSlos(report.verdict, overload);
   const notes = [
-    others.length > 0 && `Also overloaded: ${formatNameList(nodeNames(design, others), 2)}.`,
-    first && `${nodeName(design, first)} saturates first, so it limits max throughput.`,
+    others.length > 0 && `Also overloaded: ${formatNameList(namesBySet(design, others), 2)}.`,
+    first &&
+      `${startSentence(limitSubject(design, report, first), "saturates first, so it limits", "saturate first, so they limit")} max throughput.`,
     describeOtherMisses(design, report, node, missing),
   ];
   const [only = ""] = missing;
   const misses =
     missing.length === 1 ? `${journeyName(design, only)} misses its SLO` : `${missing.length} journeys miss their SLOs`;
-  const subject = `${nodeName(design, node)} is overloaded`;
+  const subject = `${startSentence(subjectOfAll(design, members), "is", "are")} overloaded`;
   const title = missing.length === 0 ? `${subject}.` : `${subject}, so ${misses}.`;
   const effect = report.journeys.some((journey) => isFailing(report.verdict, journey))
     ? `Overall, ${describeOutcome(designOutcome(report.journeys))}.`
@@ -197,7 +205,10 @@ function overloadAnswer(design: Design, report: HeadlineReport, overload: Overlo
   return {
     tone: "over",
     title: slosBeforeQuota(design, report, node) ?? title,
-    detail: joinNonEmpty([describeOverload(design, report, cause), reason, effect, describeGuess(guess)], " "),
+    detail: joinNonEmpty(
+      [describeOverload(design, report, cause, members.length), reason, effect, describeGuess(guess)],
+      " ",
+    ),
     guess,
     note: joinNonEmpty(notes, " "),
     node,
@@ -244,22 +255,23 @@ export function overloadedComponents({ verdict: { overloads = [] } }: HeadlineRe
   return unique(overloads.map(({ node }) => ownerId(node)));
 }
 
-function describeReachedLimit(design: Design, cause: NodeHeadline): string {
-  const limit = formatExceededLimit(design, cause, "It");
+function describeReachedLimit(design: Design, cause: NodeHeadline, subject: string): string {
+  const limit = formatExceededLimit(design, cause, subject);
   const isExceeded = componentState({ utilization: cause.demandUtilization, limitBasis: "quota" }) === "overloaded";
   return isExceeded
     ? `${limit}.`
     : `${limit}. That leaves too little headroom for bursts and retries, so its callers fall behind.`;
 }
 
-function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline): string {
-  if (cause.limitBasis !== undefined) return describeReachedLimit(design, cause);
+function describeOverload(design: Design, report: HeadlineReport, cause: NodeHeadline, count: number): string {
+  const subject = count === 1 ? "It" : "Each";
+  if (cause.limitBasis !== undefined) return describeReachedLimit(design, cause, subject);
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(cause.id)), "overloaded component");
   const point = report.breakingLoads.find(({ node }) => node === cause.id);
   if (point?.edge != null && point.load <= report.load)
-    return `It runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
-  const load = saturates(card.demandUtilization) ? describeNodeLoad(card) : null;
-  const queueing = `It gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`;
+    return `${subject} runs out of ${formatLimitingResource(design, point)} at a load of ${formatRateAtLoad(report, point.load)}.`;
+  const load = saturates(card.demandUtilization) ? describeNodeLoad(card, subject) : null;
+  const queueing = `${subject} gets ${formatRateOf(card.demandPerSecond)}, and requests wait for it faster than it completes them.`;
   return joinNonEmpty([load ?? queueing, describeShardQueries(report, card.id)], " ");
 }
 
@@ -270,15 +282,15 @@ const minImbalance = 1.05;
  * Example: "It gets 12,000 req/s and handles about 5,600." Returns null if the component is idle or has no limit.
  * The capacity has the digits of the demand, as in the tables, so that their ratio is the utilization.
  */
-export function describeNodeLoad(row: NodeHeadline): string | null {
+export function describeNodeLoad(row: NodeHeadline, subject = "It"): string | null {
   const { demandPerSecond, demandUtilization } = row;
   const capacity = demandPerSecond / demandUtilization;
   if (!(capacity > 0 && Number.isFinite(capacity))) return null;
   const demand = formatRateOf(demandPerSecond);
-  if (formatRateOf(capacity) === demand) return `It gets ${demand}, which takes all of its capacity.`;
+  if (formatRateOf(capacity) === demand) return `${subject} gets ${demand}, which takes all of its capacity.`;
   const verb = saturates(demandUtilization) ? "handles" : "can handle";
   const format = (limit: number): string => withoutUnitOf(demand, formatRateOf(limit));
-  const load = `It gets ${demand} and ${verb} about ${format(capacity)}`;
+  const load = `${subject} gets ${demand} and ${verb} about ${format(capacity)}`;
   const imbalance = row.imbalance?.busiestOverMean ?? 1;
   if (!saturates(demandUtilization) || imbalance <= minImbalance) return `${load}.`;
   // Past that point, the other instances still complete more requests.
@@ -319,7 +331,7 @@ function describeLimitAndGuess(
   if (guess === null) return limit;
   const { loadLimit } = limitsOf(report);
   if (loadLimit?.cause === "saturation" && loadLimit.node !== null && roundsGuessDown(report, guess))
-    return `${nodeName(design, ownerId(loadLimit.node))} is the first limit, at an assumed ${formatGuess(guess)}.`;
+    return `${startWithLimit(design, report, loadLimit.node)} the first limit, at an assumed ${formatGuess(guess)}.`;
   return `${limit.slice(0, -1)}, assuming ${formatGuess(guess)}.`;
 }
 
@@ -334,7 +346,12 @@ function describeNextSaturation(design: Design, report: HeadlineReport): string 
   const next = report.withScaling?.nextSaturation;
   if (next === undefined) return "";
   const rate = formatRateAtLoad(report, next.load);
-  return ` Auto-sizing stops helping at about ${rate} in total, when ${nodeName(design, ownerId(next.node))} saturates.`;
+  const { name, count } = limitSubject(design, report, ownerId(next.node));
+  return ` Auto-sizing stops helping at about ${rate} in total, when ${name} ${count === 1 ? "saturates" : "saturate"}.`;
+}
+
+function startWithLimit(design: Design, report: HeadlineReport, id: string): string {
+  return startSentence(limitSubject(design, report, ownerId(id)), "is", "are");
 }
 
 function describeFirstLimit(design: Design, report: HeadlineReport, rate: string): string {
@@ -346,13 +363,14 @@ function describeFirstLimit(design: Design, report: HeadlineReport, rate: string
   if (loadLimit === null) return "No component limits its throughput.";
   const subject =
     loadLimit.cause === "saturation" && loadLimit.node !== null
-      ? nodeName(design, ownerId(loadLimit.node))
-      : capitalize(formatLimitCause(design, report, loadLimit));
+      ? startWithLimit(design, report, loadLimit.node)
+      : `${capitalize(formatLimitCause(design, report, loadLimit))} is`;
   // If the component gets only part of the load, the limit mustn't read as its own capacity.
   const demand = findById(report.nodes, loadLimit.node)?.demandPerSecond;
-  const isWhole = demand === undefined || formatRateOf(demand) === rate;
+  const count = equallyLoaded(design, report, loadLimit.node ?? "").length;
+  const isWhole = demand === undefined || formatRateOf(count * demand) === rate;
   const limit = isWhole ? withoutUnitOf(rate, formatMaxThroughput(report)) : `${formatMaxThroughput(report)} in total`;
   const bottleneck = loadLimit.node === null ? bottleneckOf(report) : null;
-  const cause = bottleneck === null ? "" : ` ${nodeName(design, bottleneck)} is the bottleneck.`;
-  return `${subject} is the first limit, at ${loadLimit.isUpperBound ? "no more than" : "about"} ${limit}.${cause}`;
+  const cause = bottleneck === null ? "" : ` ${startWithLimit(design, report, bottleneck)} the bottleneck.`;
+  return `${subject} the first limit, at ${loadLimit.isUpperBound ? "no more than" : "about"} ${limit}.${cause}`;
 }

@@ -1,15 +1,15 @@
 import type { Design } from "#src/core/design/document.ts";
-import { nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
+import { namesBySet } from "../equal-components.ts";
 
 /** A view shows this once, right after its lead. It's empty if nothing is overloaded. */
 export function asIfFixedNote(design: Design, overloaded: readonly string[] = [], subject = "These results"): string {
   if (overloaded.length === 0) return "";
-  const names = formatShortList(nodeNames(design, overloaded));
+  const names = formatShortList(namesBySet(design, overloaded));
   const relief = `enough capacity per instance for ${formatShare(utilizationTarget)} utilization`;
   return `The current load already overloads ${names}. ${subject} assume ${relief}.`;
 }

@@ -11,10 +11,10 @@ const maxRows = 3;
 
 export function BottlenecksSection({ design, report }: Pick<ReportContext, "design" | "report">): ReactElement {
   const rows = bottleneckRows(design, report, maxRows).map((row): TableRow => {
-    const { id, name, utilization, state, blockedBy, saturatesAtPerSecond } = row;
+    const { id, members, name, utilization, state, blockedBy, saturatesAtPerSecond } = row;
     const text = formatSaturationPoint(report, row);
     return {
-      Component: { text: name, nodes: [id] },
+      Component: { text: name, nodes: members },
       Utilization: { text: blockedBy ? "Blocked" : formatUtilization(utilization), tone: loadTones[state] },
       "Saturates at":
         saturatesAtPerSecond === null

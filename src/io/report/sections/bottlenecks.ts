@@ -25,13 +25,16 @@ const maxCandidates = 200;
 /** Lists components in the order in which they saturate. Identical components share a row. */
 export function bottleneckSection({ design, catalog, report }: ReportContext, limit: RowLimit): Blocks {
   const metrics = indexById(report.nodes);
+  const rows = bottleneckRows(design, report, maxCandidates);
+  const membersOf = new Map(rows.map(({ id, members }) => [id, members]));
   const groups = groupIdenticalNodes(
-    bottleneckRows(design, report, maxCandidates).map((row) => {
+    rows.map(({ members, ...row }) => {
       const [record, node] = [design.nodes.get(ownerId(row.id)), metrics.get(row.id)];
       const kind = catalog.get(record?.kind ?? "");
       const { instances = null, instancesNeeded = null, instancesRecommended, residenceMs } = node ?? {};
       return {
         ...row,
+        count: members.length,
         resource: saturatingResource(report, row.id),
         size:
           record === undefined || kind === undefined
@@ -50,7 +53,9 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
   const next = groups[shown.length]?.row;
   const scaling = limitsOf(report) === report ? "" : "scale automatically, or ";
   const anchorOf = nodeAnchors(design);
-  const anchors = shown.map(({ all }) => all.flatMap(({ id }) => anchorOf.get(ownerId(id)) ?? []));
+  const anchors = shown.map(({ all }) =>
+    all.flatMap(({ id }) => membersOf.get(id) ?? []).flatMap((id) => anchorOf.get(ownerId(id)) ?? []),
+  );
   return [
     heading(2, "Bottlenecks"),
     ...sizedTable(
@@ -64,7 +69,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
       ],
       shown.map(({ name, row }) => [
         row.resource === null ? name : `${name}: ${row.resource}`,
-        row.size,
+        row.count > 1 && row.size !== "" ? `${row.size} each` : row.size,
         utilizationCell(row),
         row.p99Ms === null && (row.state === "over" || row.blockedBy) ? "Unbounded" : formatCompactDuration(row.p99Ms),
         formatSaturationPoint(report, row),
@@ -85,7 +90,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
   ];
 }
 
-function utilizationCell({ utilization, state, blockedBy }: BottleneckRow): Cell {
+function utilizationCell({ utilization, state, blockedBy }: Omit<BottleneckRow, "members">): Cell {
   return {
     text: blockedBy === undefined ? formatUtilization(utilization) : "Blocked",
     meter: utilization,

@@ -1,3 +1,4 @@
+import { limitSubject } from "#src/analysis/metrics/equal-components.ts";
 import { limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -48,6 +49,8 @@ function formatBottleneck({ design, report }: ReportContext, journey: JourneyRep
   const isFixed = limits.breakingLoads.some(({ node }) => node === journey.bottleneck);
   const bottleneck = isFixed ? journey.bottleneck : (rows[0]?.id ?? null);
   if (bottleneck === null) return "–";
+  const set = limitSubject(design, report, bottleneck);
+  if (set.count > 1) return set.capitalized;
   const group = groupIdenticalNodes(rows).find(({ all }) => all.some(({ id }) => id === bottleneck));
   return group?.name ?? nodeName(design, bottleneck);
 }
