@@ -80,7 +80,11 @@ function parseDuration(text: string): number {
 /** Parses TARGET or TARGET=AMOUNT. The amount is an instance count for "down", and a factor for "slow". */
 function parseFailures(state: SolvedState, type: "down" | "slow", texts: string | readonly string[]): ScenarioEffect[] {
   const { design, analysis, report } = state;
-  const targets = listOutages(analysis)
+  // A label isn't in the outage table, but its failure is that of all its shards.
+  const labels = analysis.compiled.resolved.nodes
+    .filter(({ isLabel }) => isLabel)
+    .map(({ node }) => ({ scope: "part", isLeast: false, target: node.id }));
+  const targets = [...listOutages(analysis), ...labels]
     .filter(
       ({ scope, target }) =>
         scope !== "scenario" && scope !== "instance" && (type === "down" || design.nodes.has(target)),

@@ -83,8 +83,8 @@ export function formatWhatIfHeadline(whatIf: WhatIf): string {
 
 function formatSpofSummary(whatIf: WhatIf): string {
   const likely = likelyOutages(whatIf);
-  const { singlePoints, managedServices, alreadyDown } = whatIf;
-  const count = singlePoints.length - managedServices.length;
+  const { singlePoints, managedServices, singlePointSets: sets = [], alreadyDown } = whatIf;
+  const count = singlePoints.length - managedServices.length - sets.flat().length + sets.length;
   if (alreadyDown.length > 0) return "The design fails even without an outage";
   if (likely.length + count === 0) return "No components can fail";
   const managed =

@@ -40,9 +40,9 @@ export function isNodeOutage({ scope }: Outage): boolean {
 /** Lists every single outage in design order: components, zones and regions, connections, and then scenarios. */
 export function listOutages({ compiled }: PreparedAnalysis): readonly Outage[] {
   const { resolved, state } = compiled;
-  // Clients and plain boxes serve no requests, so they can't fail.
+  // Clients and plain boxes serve no requests, and a label has no machines, so they can't fail.
   const components = resolved.nodes.filter(
-    ({ serving, node, kind }) => serving !== null && !kind.isContainer && !state.down.has(node.id),
+    ({ serving, node, kind, isLabel }) => serving !== null && !isLabel && !kind.isContainer && !state.down.has(node.id),
   );
   const spread = spreadZoneOutages(resolved);
   const zones = resolved.nodes.flatMap(({ kind, node: { id }, rawSettings }) => {

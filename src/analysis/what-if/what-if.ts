@@ -1,6 +1,7 @@
 import { type PreparedAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
 import { type Catalog, containersOf } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { equallyLoaded, groupEquals } from "#src/analysis/metrics/equal-components.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeySources } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
@@ -8,7 +9,7 @@ import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
-import { addTo, descending, idsOf, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, excluding, idsOf, lookUpAll, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
@@ -39,6 +40,8 @@ export interface WhatIf {
   readonly singlePoints: readonly string[];
   /** The entries of `singlePoints` that a provider runs. They're listed separately, and aren't counted. */
   readonly managedServices: readonly string[];
+  /** The entries of `singlePoints` that are equal members of a set, if any. Each group counts as one. */
+  readonly singlePointSets?: readonly (readonly string[])[];
   /** Whether each component can be removed. Empty unless the caller requested it. */
   readonly spared: readonly RemovalResult[];
   /** The IDs of the overloaded components, if any. The results assume that their capacity is raised. */
@@ -95,11 +98,19 @@ export function* assessOutages(
   const { resolved } = analysis.compiled;
   const { singlePoints } = baselineReport.outages;
   const managedServices = singlePoints.filter((id) => isProviderRun(resolved, id));
+  const setsAmong = (ids: readonly string[]): Pick<WhatIf, "singlePointSets"> => {
+    const groups = groupEquals(excluding(ids, managedServices), (id) =>
+      equallyLoaded(resolved.design, baselineReport, id),
+    );
+    const singlePointSets = groups.filter(({ length }) => length > 1);
+    return singlePointSets.length === 0 ? {} : { singlePointSets };
+  };
   const empty = {
     load,
     consequences: [],
     singlePoints,
     managedServices,
+    ...setsAmong(singlePoints),
     spared: [],
     alreadyDown: [],
     solved: 0,
@@ -130,6 +141,7 @@ export function* assessOutages(
     ...empty,
     consequences: lookUpAll(found, outages),
     singlePoints: unique([...singlePoints, ...stalls]),
+    ...setsAmong([...singlePoints, ...stalls]),
     spared,
     ...(baseline.analysis.compiled.state.relief && { relieved: overloadedIds(baselineReport.nodes) }),
     alreadyDown: idsOf(baseline.report.journeys.filter(({ outcome }) => outcome !== null && isDown(outcome))),

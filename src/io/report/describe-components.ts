@@ -41,8 +41,8 @@ export function deploymentSection({ design, catalog, report }: ReportContext, ma
   const [metrics, resolved] = [indexById(withReplicaLoads(report.nodes)), resolveZones(design, catalog)];
   const all = (resolved?.nodes ?? []).flatMap((each) => {
     const [{ kind }, node, placement] = [each, design.nodes.get(each.node.id), resolved?.placements?.get(each.index)];
-    if (node === undefined || node.shape || kind.isContainer || kind.role === "source" || kind.role === "external")
-      return [];
+    if (node === undefined || node.shape || kind.isContainer || each.isLabel) return [];
+    if (kind.role === "source" || kind.role === "external") return [];
     const sized = withoutReplacedStandbys(node, drawnReaders(design, catalog, node.id));
     const [instances, { zone, region }] = [metrics.get(node.id)?.instances, zoneAndRegion(design, node)];
     const count = runsInZones(each) ? machineCount(sized, kind, instances) : 0;

@@ -3,6 +3,8 @@ import { explainMetric, type MetricReference } from "#src/analysis/metrics/defin
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
+import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
@@ -25,9 +27,13 @@ export function assumptionAppendix({ design, catalog, report }: ReportContext): 
   const sources: string[] = [];
   const footnoteOf = (source: string) =>
     sources.includes(source) ? sources.indexOf(source) + 1 : sources.push(source);
-  const rows = [...design.nodes.values()].flatMap((node) => {
+  // A label's settings are those of its shards.
+  const modeled = modeledDesign(design, catalog);
+  const labels = findShardLabels(modeled, catalog);
+  const rows = [...design.nodes.values()].flatMap((drawn) => {
+    const node = modeled.nodes.get(drawn.id) ?? drawn;
     const kind = catalog.get(node.kind);
-    if (kind === undefined || node.shape) return [];
+    if (kind === undefined || node.shape || labels.has(node.id)) return [];
     const fieldNames = kind.form
       .filter((field) => !field.advanced || node.settings?.[field.name] !== undefined)
       .map((field) => field.name);
