@@ -299,6 +299,8 @@ export interface Risk extends Readonly<Record<"title" | "impact" | "detection" |
   readonly fix: Readonly<{ title: string; edit: object; mitigation?: string }> | null;
   /** Set if `fix` is null only because the proposed fix wasn't verified. */
   readonly hasUncheckedFix?: true;
+  /** Set if equal members of a drawn set each have this risk. Lists show the risks with one `key` as one entry. */
+  readonly set?: Readonly<{ key: string; name: string; riskCount: number; text: Readonly<{ title: string }> }>;
 }
 
 /** An estimate with a 95% confidence interval of `value` ± `halfWidth95`. Null if there are too few samples. */

@@ -14,6 +14,7 @@ import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/an
 import { formatLikelyLines, formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/analysis/metrics/text/utilization-text.ts";
+import { mergeSets } from "#src/analysis/risks/merge-sets.ts";
 import { riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
@@ -94,12 +95,12 @@ export function formatDetails(
   if (!report.isUnsolved && report.verdict.coverage.reached > 0) lines.push(formatLoadLimit(design, report));
   const withoutScaling = describeLimitWithoutScaling(design, report);
   if (withoutScaling !== "") lines.push(withoutScaling);
-  const bottlenecks = bottleneckRows(design, report, 3)
+  const bottlenecks = bottleneckRows(design, report, 3, { isInSentence: true })
     .filter((row) => row.saturatesAtPerSecond !== null)
-    .map(
-      ({ name, saturatesAtPerSecond }, index) =>
-        `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
-    );
+    .map(({ name, members, saturatesAtPerSecond }, index) => {
+      const verb = members.length === 1 ? " saturates" : " saturate";
+      return `${name}${index === 0 ? verb : ""} at ${formatThroughput(report, saturatesAtPerSecond)}`;
+    });
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
   const budget = formatBudgetStatus(design, report);
   lines.push(
@@ -136,7 +137,7 @@ export function formatDetails(
     peakBacklog ? { "Backlog in a peak": nodeName(design, id), ...peakBacklogColumns({ id, ...peakBacklog }) } : [],
   );
   if (backlogs.length > 0) lines.push("", ...writeText(dataTable("Backlogs", backlogs)));
-  const autoSized = report.nodes.filter((node) => node.autoSized);
+  const autoSized = report.nodes.filter((node) => node.autoSized && node.capacityPerSecond !== null);
   const counts = autoSized.map(({ id, instances }) => `${nodeName(design, id)} × ${formatCount(instances)}`);
   if (counts.length > 0) lines.push("", `Auto-sized instances: ${counts.join(", ")}.`);
   lines.push(...describeAssumedMachines(design, report));
@@ -152,7 +153,7 @@ export function formatDetails(
   if (guesses.length > 0) lines.push("", ...guesses);
   lines.push(...formatFindingLines(report, riskListNote(design, report)));
   if (state.whatIfEffects.length > 0) lines.push(...formatRiskChangeLines(state));
-  const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
+  const accepted = mergeSets(report.risks.filter(({ acknowledged }) => acknowledged !== undefined));
   if (accepted.length > 0)
     lines.push("", ...accepted.map(({ title, acknowledged }) => `Accepted risk: ${title}. ${acknowledged}`));
   const [headings, rows] = comparisonTable(design, measurementsField(design).measurements ?? []);

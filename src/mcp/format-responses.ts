@@ -3,10 +3,12 @@ import { offeredFixes, withOfferedFixes } from "#src/analysis/advice/offered-fix
 import { analyzeGuesses, formatGuesses } from "#src/analysis/assumptions/report-guesses.ts";
 import { formatTrafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
+import { firstToSaturate } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { formatDefaultSource } from "#src/analysis/metrics/definitions/assumptions.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatMetric } from "#src/analysis/metrics/definitions/metric-definition.ts";
-import { bottleneckOf, limitsOf, maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { equallyLoaded, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
+import { bottleneckOf, maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { summarizeCompletion } from "#src/analysis/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/analysis/metrics/simulation/simulate-design.ts";
@@ -114,11 +116,11 @@ export function formatAnalysisResponse(
       ({ label, value, unit, subject = "", detail, description = "" }) =>
         `${label}: ${`${value} ${unit}`.trim()} (${subject}${detail}). ${description}`.trimEnd(),
     ),
-    ...limitsOf(report)
-      .breakingLoads.slice(0, 3)
-      .map(
-        ({ node, load }) => `Saturates at ${formatRateAndLoad(report, load)}: ${nodeName(design, node)} (ID ${node})`,
-      ),
+    ...firstToSaturate(design, report, 3).map(({ node, load }) => {
+      const ids = equallyLoaded(design, report, node);
+      const subject = `${subjectOfAll(design, ids).name} (${ids.length === 1 ? "ID" : "IDs"} ${ids.join(", ")})`;
+      return `Saturates at ${formatRateAndLoad(report, load)}: ${subject}`;
+    }),
     ...formatLikelyLines(design, report, likely, { calibrator: "calibrate_design", withAllInputs: isDetailed }),
     entries.length === 0
       ? describeNoRisks(report)
@@ -129,7 +131,7 @@ export function formatAnalysisResponse(
           : `${formatRiskCount(entries.length)}.`,
     ...[riskListNote(design, report)].filter(Boolean),
     ...(listsAll ? entries : top).flatMap((entry) =>
-      (listsAll ? membersOf(entry) : [entry]).map((risk, index) => {
+      (listsAll ? (entry.members ?? [entry]) : [entry]).map((risk, index) => {
         const remedy = formatFix(risk.fix) || (risk.prevention && `Prevention: ${risk.prevention}`);
         const details = options.allRisks || top.includes(entry) ? `${risk.impact} ${remedy}` : formatFix(risk.fix);
         return `${index > 0 ? "  " : ""}${severityTitles[risk.severity]}: ${risk.title}. ${details}${risk.fix ? ` (ID "${findingKey(risk)}")` : ""}`.trimEnd();

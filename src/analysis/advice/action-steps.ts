@@ -6,6 +6,7 @@ import { missedSlos, sloUsage } from "#src/analysis/metrics/text/format-verdict.
 import { withFollowingRates } from "#src/analysis/paths/connection-rates.ts";
 import { type RefinedMetrics, refineMetrics, withRefinedRows } from "#src/analysis/report/refined-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
+import { mergeSets } from "#src/analysis/risks/merge-sets.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/analysis/what-if/variant.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
@@ -87,7 +88,10 @@ export function actionOf(state: SolvedState, shown: AnalysisReport, step: Step):
   const note = proposal.note ?? runToEnd(describeWorsenedAnswers(state, variant.design)).join(" ");
   return {
     title: proposal.title,
-    benefit: joinNonEmpty([describeBenefit(variant.design, proposal.risks, change), note.slice(0, -1)], ". "),
+    benefit: joinNonEmpty(
+      [describeBenefit(variant.design, mergeSets(proposal.risks), change), note.slice(0, -1)],
+      ". ",
+    ),
     ...addedCost(state.design, proposal.edits, shown.cost, change.after.cost),
     riskKeys: proposal.risks.map(findingKey),
     edits: proposal.edits,

@@ -2,28 +2,30 @@ import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
 import { instanceCountSettings } from "#src/analysis/compile/instance-count-settings.ts";
 import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
+import { groupEquals, namesBySet, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import { sortByCostEffectiveness } from "#src/analysis/metrics/text/availability-text.ts";
 import { missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
 import type { InstancePlan, PlannedChange } from "#src/analysis/planning/instances/instance-plan.ts";
 import { planInstances } from "#src/analysis/planning/instances/plan-instances.ts";
 import { impactMetricOf } from "#src/analysis/risks/impact-metrics.ts";
 import { isOverload, openRisks, significantRisks } from "#src/analysis/risks/open-risks.ts";
+import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { VariantBudget } from "#src/analysis/what-if/variant.ts";
 import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { groupBy, lookUpAll, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 
 /** A change that hasn't been checked yet. */
 export interface Proposal {
@@ -109,20 +111,27 @@ function scaleOutProposal(
 ): readonly Proposal[] {
   if (changes.length === 0) return [];
   const nodeSettings = Object.fromEntries(changes.map(({ node, to }) => [node, settingsForCount(design, node, to)]));
-  const counts = Object.entries(nodeSettings).map(([node, settings], index) => {
-    const count = formatInstanceSettings(settings);
-    return `${index === 0 ? count : count.replace(" instances", "")} of ${nodeName(design, node)}`;
+  const groups = groupEquals(Object.keys(nodeSettings), (id) =>
+    equalMembers(design, catalog, id).filter((member) => sameJson(nodeSettings[member], nodeSettings[id])),
+  );
+  const counts = groups.map((ids, index) => {
+    const count = formatInstanceSettings(nodeSettings[ids[0] ?? ""] ?? {});
+    return `${index === 0 ? count : count.replace(" instances", "")} of ${nameEach(design, ids)}`;
   });
   const added = changes.reduce((sum, { from, to }) => sum + to - from, 0);
-  const names = changes.map(({ node }) => nodeName(design, node));
+  const names = namesBySet(design, Object.keys(nodeSettings));
   const title =
-    changes.length <= 3
+    groups.length <= 3
       ? `Run ${formatNameList(counts)}`
       : `Add ${formatCount(added)} instances to ${formatNameList(names, 2)}`;
   const risks = openRisks(report.risks).filter(
     (risk) => isOverload(risk) && Object.hasOwn(nodeSettings, risk.nodes[0] ?? ""),
   );
   return [{ title, topic: topicOf({ nodeSettings }, "utilization"), edits: [{ nodeSettings }], risks }];
+}
+
+function nameEach(design: Design, ids: readonly string[]): string {
+  return `${ids.length > 1 ? "each of " : ""}${subjectOfAll(design, ids).name}`;
 }
 
 function settingsForCount(design: Design, id: string, count: number): Settings {
@@ -137,7 +146,7 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
   return [...groupBy(fixed, ({ action, title }) => action ?? title).values()].map((group) => {
     const { risk, action, title, edit } = required(group[0], "fix");
     const edits = [...new Map(group.map((fix) => [JSON.stringify(fix.edit), fix.edit])).values()];
-    const namesOf = (ids: readonly string[]): string[] => unique(ids.map((id) => nodeName(design, ownerId(id))));
+    const namesOf = (ids: readonly string[]): readonly string[] => namesBySet(design, ids.map(ownerId));
     const nodes = namesOf(edits.flatMap(({ nodeSettings = {} }) => Object.keys(nodeSettings)));
     const calls = edits.flatMap(({ edgeSettings, edgeTargets, newEdges = [] }) => [
       ...lookUpAll(design.edges, Object.keys({ ...edgeSettings, ...edgeTargets })),
@@ -168,16 +177,20 @@ export function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdi
 
 function redundancyProposals(design: Design, { outages }: AnalysisReport): readonly Proposal[] {
   const minMinutes = Math.max(minSaving.minutesPerYear, minSaving.fraction * outages.downtimeMinutesPerYear);
-  return sortByCostEffectiveness(outages.improvements)
-    .filter(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minMinutes)
-    .map(({ node, setting, count }) => {
-      const name = nodeName(design, node);
+  const ranked = sortByCostEffectiveness(outages.improvements);
+  const leadOf = (id: string): string => equalMembers(design, catalog, id)[0] ?? id;
+  return [...groupBy(ranked, ({ node, setting, count }) => `${leadOf(node)} ${setting} ${count}`).values()]
+    .filter((group) => sumBy(group, (each) => each.downtimeSavedMinutesPerYear) >= minMinutes)
+    .map((group) => {
+      const { node, setting, count } = required(group[0], "improvement");
+      const ids = group.map((each) => each.node);
+      const name = nameEach(design, ids);
       const settings = setting === "standbys" ? { standbys: count } : settingsForCount(design, node, count);
       const title =
         setting === "standbys"
           ? `Add ${count === 1 ? "a" : "another"} standby to ${name}`
           : `Run ${formatInstanceSettings(settings)} of ${name}`;
-      const edit = { nodeSettings: { [node]: settings } };
+      const edit = { nodeSettings: Object.fromEntries(ids.map((id) => [id, settings])) };
       return { title, topic: topicOf(edit, "downtime"), edits: [edit], risks: [] };
     });
 }

@@ -5,6 +5,7 @@ import { withoutScheduledJobs } from "#src/analysis/metrics/worst-journey.ts";
 import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { isMarginalRate } from "#src/analysis/risks/evaluation/user-impact.ts";
+import { mergeSets } from "#src/analysis/risks/merge-sets.ts";
 import { isOverload, openRisks } from "#src/analysis/risks/open-risks.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { VariantBudget } from "#src/analysis/what-if/variant.ts";
@@ -66,7 +67,9 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       isStuck = true;
     } else if (step === null) {
       if (current.shown.verdict.overloaded) break;
-      addManual(adviceForSevereRisk(current.shown.risks, new Set(actions.flatMap(({ riskKeys }) => riskKeys))));
+      addManual(
+        adviceForSevereRisk(mergeSets(current.shown.risks), new Set(actions.flatMap(({ riskKeys }) => riskKeys))),
+      );
       break;
     } else {
       const { proposal, variant } = step;

@@ -1,15 +1,18 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { type Fix, type Severity, severities } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { ascending, descending, groupBy } from "#src/core/util/collections.ts";
+import { ascending, descending, groupBy, keyBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { combineFixes } from "./combine-fixes.ts";
+import { type MergedRisk, mergeSets, unmerged } from "./merge-sets.ts";
 import { isOverload, openRisks } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 
 /** One entry of a risk list: its highest-ranked risk, with a title and an impact that cover the others. */
-export interface RiskEntry extends Risk {
+export interface RiskEntry extends MergedRisk {
   /** Set if the entry has several risks. Each has its own fix, and is accepted separately. */
-  readonly members?: readonly Risk[];
+  readonly members?: readonly MergedRisk[];
   /** The impact without the titles of the other members, for a view that lists them in full. */
   readonly ownImpact?: string;
   /** One edit that gives every single point of failure in the entry its redundancy. */
@@ -25,11 +28,15 @@ export function listedRisks(findings?: readonly Risk[]): readonly RiskEntry[] {
 }
 
 const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
-  const problems = [...groupBy(risks, (risk) => problemOf(causeOf(risk, risks) ?? risk)).values()];
+  const merged = mergeSets(risks);
+  const mergedOf = new Map(merged.flatMap((each) => unmerged(each).map((risk) => [risk, each])));
+  const rootOf = (risk: Risk): Risk => mergedOf.get(causeOf(risk, risks) ?? risk) ?? risk;
+  const problems = [...groupBy(merged, (risk) => problemOf(rootOf(risk))).values()];
   return [...groupBy(problems, (own) => patternOf(own)).values()].flatMap(toEntry);
 });
 
-export const membersOf = (entry: RiskEntry): readonly Risk[] => entry.members ?? [entry];
+/** Returns an entry's risks as the report has them, with one for each member of a set. */
+export const membersOf = (entry: RiskEntry): readonly Risk[] => (entry.members ?? [entry]).flatMap(unmerged);
 
 /** Maximum number of findings to list in a summary. The rest are only counted. */
 const maxListedFindings = 7;
@@ -99,7 +106,9 @@ function toEntry(problems: readonly (readonly Risk[])[]): readonly RiskEntry[] {
   const { topic } = first;
   const count = topic === undefined ? problems.length : members.length;
   const also = listTitles("Similar", members.slice(1, count)) + listTitles("Related", members.slice(count));
-  const sharedFix = combineFixes(members.filter(isSinglePoint).flatMap(({ fix }) => fix ?? []));
+  // Members of a set can have different risks and the same fix.
+  const fixes = members.filter(isSinglePoint).flatMap(({ fix }) => fix ?? []);
+  const sharedFix = combineFixes([...keyBy(fixes, ({ edit }) => JSON.stringify(edit)).values()]);
   const isVendors = topic === "vendor-slas";
   const similar = count > 1 ? ` (and ${count - 1} similar)` : "";
   const title = isVendors ? `Requests fail if one of ${count} managed services is down` : first.title + similar;
@@ -139,6 +148,15 @@ interface RiskSection {
 export const isSinglePoint = ({ singlePointOfFailure: outage }: Risk): boolean =>
   outage !== undefined && !outage.isManaged;
 
+/** Returns the single points of failure. Equal members of a set count as one. */
+export function singlePointsIn(risks: readonly Risk[]): readonly MergedRisk[] {
+  return mergeSets(risks.filter(isSinglePoint));
+}
+
+export function singlePointName(design: Design, { merged, set, at: [id = ""] }: MergedRisk): string {
+  return merged && set ? set.name : nodeName(design, id);
+}
+
 function sectionOf(entry: RiskEntry): RiskSection["id"] {
   if (isOverload(entry)) return "overloaded";
   if (membersOf(entry).some(isSinglePoint)) return "spofs";
@@ -147,7 +165,7 @@ function sectionOf(entry: RiskEntry): RiskSection["id"] {
 
 /** Splits entries into the sections that reports and the CLI list: overloads, and then by severity. */
 export function riskSections(all: readonly RiskEntry[]): readonly RiskSection[] {
-  const count = all.flatMap(membersOf).filter(isSinglePoint).length;
+  const count = singlePointsIn(all.flatMap(membersOf)).length;
   return (Object.keys(sectionTitles) as RiskSection["id"][])
     .map((id): RiskSection => {
       const entries = all.filter((entry) => sectionOf(entry) === id);

@@ -26,7 +26,7 @@ import { formatMaxRate, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { changeDigits, formatCostPair, formatLatencyChange, roundDown } from "#src/core/util/precision.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
 import { impactMetricOf } from "./impact-metrics.ts";
-import { isSinglePoint, listedRisks } from "./listed-risks.ts";
+import { listedRisks, singlePointsIn } from "./listed-risks.ts";
 import { openRisks } from "./open-risks.ts";
 
 /** A metric that an edit changes, with its formatted values before and after. */
@@ -114,8 +114,8 @@ export function riskCountChange({ before, after }: ReportChange): readonly Metri
   if (from.length !== to.length) return compare({ name: "Risks", format: formatCount }, from.length, to.length);
   return compare(
     { name: "Single points of failure", format: formatCount },
-    openRisks(before.risks).filter(isSinglePoint).length,
-    openRisks(after.risks).filter(isSinglePoint).length,
+    singlePointsIn(openRisks(before.risks)).length,
+    singlePointsIn(openRisks(after.risks)).length,
   );
 }
 

@@ -1,3 +1,4 @@
+import { equallyLoaded } from "#src/analysis/metrics/equal-components.ts";
 import { missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
 import { leadSentence, overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -12,7 +13,8 @@ export function otherRisks(design: Design, report: HeadlineReport, findings: rea
   const { tone, node } = leadSentence(design, report);
   const { overloaded, collapse, failing } = report.verdict;
   const [slo] = missedSlos(report.verdict);
-  const shortages = new Set<unknown>([node, ...overloadedComponents(report)].map((id) => `capacity ${id}`));
+  const named = node === null ? [] : equallyLoaded(design, report, node);
+  const shortages = new Set<unknown>([...named, ...overloadedComponents(report)].map((id) => `capacity ${id}`));
   function isNamed(risk: Risk): boolean {
     if (risk.category === "loop") return true;
     if (shortages.has(problemOf(risk))) return true;

@@ -12,7 +12,7 @@ import {
   formatRoughDuration,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import type { RiskEntry } from "./listed-risks.ts";
+import { membersOf, type RiskEntry } from "./listed-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 
 /** Reads a numeric evidence value, or null if the risk doesn't have it. */
@@ -98,9 +98,11 @@ export function summarizeRisk(risk: RiskEntry): string {
   const { rule, evidence, impact, topic, members } = risk;
   // This entry's title covers all of its services, and their outages rarely overlap.
   if (topic === "vendor-slas" && members !== undefined) {
-    const minutes = sumBy(members, (member) => outageOf(member)?.downtimeMinutesPerYear ?? 0);
+    const minutes = sumBy(membersOf(risk), (member) => outageOf(member)?.downtimeMinutesPerYear ?? 0);
     return `Their outages add up to about ${formatDowntime(minutes)} a year`;
   }
+  const ofSet = risk.merged && risk.set?.text.summary;
+  if (ofSet !== undefined) return ofSet;
   const read: EvidenceReader = (key) => (typeof evidence[key] === "number" ? evidence[key] : null);
   return outageOf(risk)?.summary ?? summaries[rule]?.(read) ?? impact.replace(/\.(\s.*)?$/s, "");
 }

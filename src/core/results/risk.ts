@@ -55,6 +55,24 @@ export interface Risk {
   readonly singlePointOfFailure?: OutageImpact;
   /** Set if one failure of `at[0]` fails requests only because what remains can't handle this load. */
   readonly outageUnderLoad?: OutageImpact;
+  /** Set if equal members of a drawn set each have this risk. Lists show them as one. */
+  readonly set?: RiskSet;
+}
+
+export interface RiskSet {
+  /** The `findingKey` of the first member's risk. */
+  readonly key: string;
+  /** Example: "the three shards". */
+  readonly name: string;
+  readonly riskCount: number;
+  readonly text: SetText;
+}
+
+/** Replaces the first member's text and metrics in a list. */
+export interface SetText extends Partial<Pick<Risk, "impact" | "detection" | "response" | "prevention" | "evidence">> {
+  readonly title: string;
+  /** The impact in one short line, if the rule's own summary would describe only one member. */
+  readonly summary?: string;
 }
 
 export interface MissingSetting {

@@ -1,7 +1,7 @@
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { scenarioRule } from "#src/core/design/guesses.ts";
-import { formatCount, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatCount, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import type { Assumption } from "./assumptions.ts";
 
 type RiskText = Pick<Finding, "impact" | "prevention">;
@@ -10,9 +10,9 @@ type RiskText = Pick<Finding, "impact" | "prevention">;
 export function nameAssumption(assumption: Assumption): string {
   switch (assumption.type) {
     case "capacity":
-      return `the default capacity of ${assumption.component.name}`;
+      return `the default capacity of ${assumption.component.withEquals.name}`;
     case "quota":
-      return `the default limit of ${assumption.component.name}`;
+      return `the default limit of ${assumption.component.withEquals.name}`;
     case "partitions":
       return `the partition count of ${assumption.stream.name}`;
     case "traffic":
@@ -21,8 +21,13 @@ export function nameAssumption(assumption: Assumption): string {
 }
 
 /** Adds a note about the assumption that an overload depends on. */
-export function noteAssumption({ impact, prevention }: RiskText, assumption: Assumption): RiskText {
+export function noteAssumption(
+  { impact, prevention }: RiskText,
+  assumption: Assumption,
+  owner: "its" | "their" = "its",
+): RiskText {
   const { component } = assumption;
+  const confirmCapacity = `Set or confirm ${owner} capacity`;
   const withNote = (note: string, advice: string): RiskText => ({
     impact: `${impact} ${note}`,
     prevention: `${advice}. If it's correct: ${prevention}`,
@@ -30,14 +35,14 @@ export function noteAssumption({ impact, prevention }: RiskText, assumption: Ass
   switch (assumption.type) {
     case "capacity":
       if (component.definition.guessed?.["capacityPerSecond"] === scenarioRule)
-        return withNote("This scenario lowers its assumed capacity.", "Set or confirm its capacity");
-      return withNote("Its capacity is an assumption.", "Set or confirm its capacity");
+        return withNote(`This scenario lowers ${owner} assumed capacity.`, confirmCapacity);
+      return withNote(`${capitalize(owner)} capacity is an assumption.`, confirmCapacity);
     case "quota":
-      return withNote("That limit is a default.", "Set or confirm its limit");
+      return withNote("That limit is a default.", `Set or confirm ${owner} limit`);
     case "partitions": {
       const partitions = formatCount(component.metrics.instances ?? 1);
-      const note = `It needs more than the ${partitions} partitions of ${assumption.stream.name}, which each have one consumer.`;
-      return withNote(note, "Set or confirm its capacity");
+      const note = `${owner === "its" ? "It" : "Each"} needs more than the ${partitions} partitions of ${assumption.stream.name}, which each have one consumer.`;
+      return withNote(note, confirmCapacity);
     }
     case "traffic":
       return withNote(`This assumes that ${formatGuess(assumption.call)}.`, "Confirm or change that assumption");

@@ -1,17 +1,18 @@
 import type { Rule } from "#src/core/component-api/rules/failure-rule.ts";
-import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { DesignFacts, NodeFacts, Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import type { MissingSetting, Risk } from "#src/core/results/risk.ts";
+import type { MissingSetting, Risk, SetText } from "#src/core/results/risk.ts";
 import { definedFields, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { nameAssumption, noteAssumption } from "./assumed-overload.ts";
 import { type Assumption, capacityAssumptionOf } from "./assumptions.ts";
 import { type CompleteFinding, completeFinding } from "./complete-finding.ts";
+import type { FoundRisk } from "./set-risks.ts";
 import { severityOf } from "./severity.ts";
 import type { StructuralFinding } from "./structural-rule.ts";
 import { computeUserImpact, type UserImpact } from "./user-impact.ts";
@@ -34,7 +35,7 @@ export function findingToRisk(
   design: DesignFacts,
   subject: NodeFacts | null,
   isSingleFinding = false,
-): Risk | null {
+): FoundRisk | null {
   const finding = completeFinding(found, subject);
   const nodes = unique([...(subject === null ? [] : [subject.id]), ...finding.nodes]);
   const affected = subject ?? itemById(design.nodes, nodes[0]) ?? null;
@@ -42,11 +43,16 @@ export function findingToRisk(
   const cause = itemById(design.nodes, finding.cause) ?? affected;
   if (category === "headroom" && cause !== null && repeatsSizing(design, cause)) return null;
   const use = computeUserImpact(finding.budgetImpact, design, affected);
+  // A drawn shard's outage is as severe as that of any shard of one sharded database.
+  const shardFraction = (finding.singlePointOfFailure && affected?.shardFraction) ?? 1;
+  const minutesPerYear = finding.budgetImpact.minutesPerYear / shardFraction;
+  const useOfSet =
+    shardFraction === 1 ? use : computeUserImpact({ ...finding.budgetImpact, minutesPerYear }, design, affected);
   const severity = severityOf({
     harm,
-    failedFraction: finding.failedFraction ?? use.failedFraction,
+    failedFraction: (finding.failedFraction ?? use.failedFraction) / shardFraction,
     // Availability counts these failures. The frequency of others, such as a hang, is only a rule's estimate.
-    breaksSlo: use.breaksSlo && finding.singlePointOfFailure !== undefined,
+    breaksSlo: useOfSet.breaksSlo && finding.singlePointOfFailure !== undefined,
   });
   const isOverload = category === "overload";
   const limited = isOverload || category === "headroom" ? cause : itemById(design.nodes, finding.overloads);
@@ -56,7 +62,18 @@ export function findingToRisk(
   const { impact, prevention } = isNoted ? noteAssumption(finding, limit) : finding;
   const premise = rule.reads === "spare-capacity" ? noteScaledNodes(design, nodes) : [];
   const notes = assumption === undefined || isNoted ? [] : [`This depends on ${assumption}.`];
-  const { title } = finding;
+  const { title, forSet } = finding;
+  const evidence = { ...finding.evidence, ...(isOverload && affected && overloadEvidence(affected)) };
+  const describeSet = (text: SetText): SetText => {
+    const own = { impact: text.impact ?? finding.impact, prevention: text.prevention ?? finding.prevention };
+    const noted = isNoted ? noteAssumption(own, limit, "their") : own;
+    return {
+      ...text,
+      ...(text.impact !== undefined && { impact: [noted.impact, ...notes].join(" ") }),
+      prevention: noted.prevention,
+      ...(text.evidence !== undefined && { evidence: { ...evidence, ...text.evidence } }),
+    };
+  };
   return {
     rule: rule.id,
     at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...finding.edges]),
@@ -64,13 +81,13 @@ export function findingToRisk(
     category,
     waitsForReview: finding.waitsForReview ?? rule.waitsForReview ?? true,
     budgetShare: use.overall,
-    priority: priorityOf(finding, use, affected) * (assumption === undefined ? 1 : assumedWeight),
+    priority: (priorityOf(finding, use, affected) / shardFraction) * (assumption === undefined ? 1 : assumedWeight),
     budget: finding.budgetImpact.overspent === undefined ? "errors" : "money",
     // Report a replica set under its database, because the canvas shows them as one node.
     nodes: unique(nodes.map(ownerId)),
     edges: finding.edges.filter((id) => !isDerivedId(id)),
     title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
-    evidence: { ...finding.evidence, ...(isOverload && affected && overloadEvidence(affected)) },
+    evidence,
     impact: [impact, ...premise, ...notes].join(" "),
     detection: finding.detection,
     response: finding.response,
@@ -89,6 +106,7 @@ export function findingToRisk(
       topic: severity === "critical" ? undefined : finding.topic,
       singlePointOfFailure: finding.singlePointOfFailure,
       outageUnderLoad: finding.outageUnderLoad,
+      forSet: forSet && ((members: Subject) => describeSet(forSet(members))),
     }),
   };
 }

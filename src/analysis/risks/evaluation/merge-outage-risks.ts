@@ -2,19 +2,20 @@ import { bySeverity } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { outageOf } from "../risk-failure.ts";
+import type { FoundRisk } from "./set-risks.ts";
 
 /**
  * Returns the risks with exactly one entry per outage that fails requests. If a more specific rule describes the same
  * outage, its risk becomes that entry. It keeps its ID and advice, and gets the common title.
  */
 export function mergeOutageRisks(
-  others: readonly Risk[],
-  outages: readonly Risk[],
+  others: readonly FoundRisk[],
+  outages: readonly FoundRisk[],
   explainsOutage: (risk: Risk) => boolean,
-): readonly Risk[] {
+): readonly FoundRisk[] {
   // A solved outage is found after the estimate from the structure, and replaces it.
   const unmerged = keyBy(outages, (risk) => risk.at[0]);
-  const merged = others.map((risk): Risk => {
+  const merged = others.map((risk): FoundRisk => {
     const general = explainsOutage(risk) ? unmerged.get(risk.at[0]) : undefined;
     if (general === undefined) return risk;
     // This rule's metrics are for the whole cache, so they don't describe the failure of one instance.

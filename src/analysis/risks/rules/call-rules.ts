@@ -1,4 +1,5 @@
 import { downtimeCauses } from "#src/analysis/metrics/downtime-causes.ts";
+import { equalsSubject, namesBySet, startSentence } from "#src/analysis/metrics/equal-components.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import {
   defaultAvailabilityTarget,
@@ -145,7 +146,7 @@ export const noCircuitBreaker: StructuralRule = {
   category: "hang",
   harm: "hygiene",
   source: "Nygard 2018, Release It!, ch. 5: timeouts, circuit breaker.",
-  check: ({ design }) => {
+  check: ({ design, resolved }) => {
     const unprotected = design.nodes
       .flatMap(({ callees }) => callees.filter(hangsOnFailure))
       // Skip calls to caches if any connection sets a timeout, because the cache rules then report them.
@@ -158,7 +159,9 @@ export const noCircuitBreaker: StructuralRule = {
     if (worst === undefined) return [];
     const minutesPerYear = downtimeMinutes(worst.to.metrics.availability);
     const sloMs = waitedFor.length > 0 ? latencySloMsOf(worst) : 0;
-    const callers = new Set(unprotected.map(({ from }) => from.name));
+    const callers = unprotected.map(({ from }) => from.id);
+    const callees = unprotected.map(({ to }) => to.id);
+    const subject = equalsSubject(resolved.design, worst.from.id, callers);
     return [
       {
         nodes: [worst.from, worst.to],
@@ -166,7 +169,7 @@ export const noCircuitBreaker: StructuralRule = {
         topic: "timeouts",
         at: unprotected,
         budgetImpact: degrades(hangMinutesPerYear),
-        title: `${worst.from.name} has no timeout for ${worst.to.name}`,
+        title: `${startSentence(subject, "has", "have")} no timeout for ${equalsSubject(resolved.design, worst.to.id, callees).name}`,
         evidence: {
           callsWithoutLimit: unprotected.length,
           callsWithTimeout: sumBy(
@@ -176,7 +179,7 @@ export const noCircuitBreaker: StructuralRule = {
           worstAvailability: worst.to.metrics.availability,
           worstDownMinutesPerYear: minutesPerYear,
         },
-        impact: `If ${worst.to.name} hangs, ${formatRateOf(Math.min(worst.callsPerSecond, worst.from.metrics.demandPerSecond))} pile up in ${worst.from.name}${waitedFor.length > 0 ? ", and users get no response" : ""}${sloMs > 0 ? ` within the ${formatDurationMs(sloMs)} SLO` : ""}. In ${formatNameList([...callers])}, ${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout, circuit breaker, or fallback.`,
+        impact: `If ${worst.to.name} hangs, ${formatRateOf(Math.min(worst.callsPerSecond, worst.from.metrics.demandPerSecond))} pile up in ${worst.from.name}${waitedFor.length > 0 ? ", and users get no response" : ""}${sloMs > 0 ? ` within the ${formatDurationMs(sloMs)} SLO` : ""}. In ${formatNameList(namesBySet(resolved.design, callers))}, ${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout, circuit breaker, or fallback.`,
         detection: `Calls from ${worst.from.name} to ${worst.to.name} take more than 10× their normal time.`,
         response: `Restart ${worst.from.name} after ${worst.to.name} recovers.`,
         prevention:
@@ -203,7 +206,7 @@ function hangsOnFailure(call: CallFacts): boolean {
     to.role !== "external" &&
     !guardKinds.has(to.kind) &&
     // Redundant instances protect against a crash, but not against a hang.
-    (to.metrics.availability < 1 || to.metrics.units > 1) &&
+    (to.metrics.availability < 1 || to.metrics.units > 1 || to.isLabel) &&
     call.callsPerSecond > 0 &&
     timeoutMs === null &&
     !hasCircuitBreaker &&

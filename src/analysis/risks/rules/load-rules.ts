@@ -8,7 +8,7 @@ import {
   minutesPerAverageYear,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { limitedFractionOf, rejectedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
-import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { DesignFacts, NodeFacts, Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import { describeRedelivery, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -134,6 +134,18 @@ function overloadFinding(context: StructureContext, node: NodeReport): Structura
     detection: `${name} is always busy, and its latency keeps rising.`,
     response: `Shed load upstream${scalingBlockerOf(context.design, node) === undefined ? " or add instances" : ""}.`,
     ...capacityRemedy(context, node),
+    forSet: ({ capitalized, count }) => {
+      const demandPerSecond = count * quoted.demandPerSecond;
+      const capacityPerSecond = quoted.capacityPerSecond && count * quoted.capacityPerSecond;
+      const total = { ...quoted, demandPerSecond, capacityPerSecond };
+      return {
+        title: `${capitalized} are overloaded${drainMs === null ? "" : " during peaks"}`,
+        evidence: { demandPerSecond, capacityPerSecond, backlogGrowthPerSecond: count * node.backlogGrowthPerSecond },
+        summary: `They get ${formatRateOf(demandPerSecond, rateNounOf(total))}, ${formatUtilization(total.demandUtilization)} of their capacity`,
+        impact: [formatDemand("Their total demand", total), ...describeCause(context, node)].join(" "),
+        detection: `${capitalized} are always busy, and their latency keeps rising.`,
+      };
+    },
   };
 }
 
@@ -145,15 +157,18 @@ function quotedLoadOf({ nodes }: AnalysisReport, node: NodeReport): NodeReport {
 
 function describeDemand(report: AnalysisReport, node: NodeReport): string {
   const quoted = quotedLoadOf(report, node);
-  const noun = rateNounOf(quoted);
-  const demand = formatRateOf(quoted.demandPerSecond, noun);
-  const utilization = formatUtilization(quoted.demandUtilization);
-  const capacity = formatRateOf(quoted.capacityPerSecond, noun);
   const hasReplicas = itemById(report.nodes, replicaSetId(ownerId(node.id))) !== undefined;
   const ownScope = ownerId(node.id) === node.id ? "the primary alone" : "the replicas alone";
   const scope = quoted === node ? ownScope : "the primary and its replicas";
-  const subject = hasReplicas ? `Demand on ${scope}` : "Demand";
-  if (quoted.capacityPerSecond === null) return `${subject} is ${demand}.`;
+  return formatDemand(hasReplicas ? `Demand on ${scope}` : "Demand", quoted);
+}
+
+function formatDemand(subject: string, load: NodeReport): string {
+  const noun = rateNounOf(load);
+  const demand = formatRateOf(load.demandPerSecond, noun);
+  const utilization = formatUtilization(load.demandUtilization);
+  const capacity = formatRateOf(load.capacityPerSecond, noun);
+  if (load.capacityPerSecond === null) return `${subject} is ${demand}.`;
   return `${subject} is ${demand}, or ${utilization} of the ${capacity} capacity.`;
 }
 
@@ -289,6 +304,11 @@ export const highUtilization: StructuralRule = {
         detection: `${nameOf(node.id)} exceeds ${formatPercent(utilizationTarget)} utilization for five minutes.`,
         response: `${scalingBlockerOf(design, node) === undefined ? "Add an instance" : "Reduce its load"} before the next peak.`,
         ...capacityRemedy(context, node),
+        forSet: ({ name, capitalized }: Subject) => ({
+          title: `${capitalized} are above the utilization target`,
+          impact: `They run at ${formatUtilization(node.demandUtilization)} utilization and saturate at ${formatLimit(node.headroom)} the current load. ${describeQueueing(context.design, node)}`,
+          detection: `One of ${name} exceeds ${formatPercent(utilizationTarget)} utilization for five minutes.`,
+        }),
       }));
   },
 };

@@ -1,12 +1,16 @@
+import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { peersOf } from "#src/analysis/sets/equal-members.ts";
+import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
-import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { DesignFacts, JourneyFacts, NodeFacts, Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatDowntime, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDown, outcomeOf, sharesOf, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
-import { findById, maxOf, minOf } from "#src/core/util/collections.ts";
-import { formatAvailability, formatCount } from "#src/core/util/format.ts";
+import type { SetText } from "#src/core/results/risk.ts";
+import { findById, idsOf, maxOf, minOf } from "#src/core/util/collections.ts";
+import { formatAvailability, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { outageByRow } from "../evaluation/outage-by-row.ts";
@@ -110,7 +114,7 @@ export function describeSinglePoint(
   id: string,
   availability: number,
   ofJourneys: OutageImpact,
-): Pick<StructuralFinding, "title" | "impact" | "detection" | "failedFraction"> {
+): Pick<StructuralFinding, "title" | "impact" | "detection" | "failedFraction" | "forSet"> {
   const { nameOf } = context;
   const node = itemById(context.design.nodes, id);
   const { design, outage } = outageByRow(context, id, ofJourneys);
@@ -129,5 +133,54 @@ export function describeSinglePoint(
     failedFraction: Math.min(1, shards * worstFailedFraction(design, outage)),
     impact,
     detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
+    forSet: ({ name, capitalized, count }) => {
+      const anyDown = formatDowntime(downtimeMinutes(availability ** count));
+      const failure = formatFailureTitle(context.design, "One", { ...outage, unit: "component" }, design);
+      const unit = outage.unit === "component" ? "one" : `one of their ${outage.unit}s`;
+      return {
+        title: `${capitalized} have no ${missingRedundancyNoun(node)}`,
+        summary: `${failure}, about ${anyDown} a year`,
+        impact: `If ${unit} goes down, requests fail for ${affected}. At least one is down for ${anyDown} per year.`,
+        detection: `Monitor the health of ${name} and the error rate of ${affected}.`,
+      };
+    },
+  };
+}
+
+function missingRedundancyNoun(node: NodeFacts | undefined): string {
+  if (node === undefined || isManaged(node)) return "fallback";
+  return node.role === "server" || node.role === "router" ? "spare instance" : "failover replica";
+}
+
+/**
+ * Describes the outage of any one member of a set, if the structure tolerates it but the capacity or routing doesn't.
+ * @param failure the member that stands for the set, and its outage's impact as a clause
+ */
+export function describeSetOutage(
+  { resolved, catalog }: StructureContext,
+  { name }: Subject,
+  { unit, overloaded }: OutageImpact,
+  failure: { readonly target: string; readonly text: string },
+): SetText {
+  const [worst] = overloaded;
+  const subject = `Losing one ${unit === "instance" ? "instance " : ""}of ${name}`;
+  const common = {
+    detection: `Failed health checks on one of ${name}, followed by a rising error rate.`,
+    response: "Shed load until it's back.",
+  };
+  const impact = `Until the repair, ${failure.text}.`;
+  if (worst === undefined) {
+    const prevention = `Add redundancy to ${name}, or give their callers a fallback.`;
+    return { ...common, title: `${subject} fails requests`, impact, prevention };
+  }
+  const victims = peersOf(resolved.design, catalog, worst.id);
+  const isPrimary = primariesOfReplicas(resolved.design, catalog).get(failure.target)?.id === worst.id;
+  const other = isPrimary ? "its primary" : equalsSubject(resolved.design, worst.id, idsOf(overloaded)).name;
+  const victim = victims.includes(failure.target) ? "the rest" : other;
+  return {
+    ...common,
+    title: `${subject} overloads ${victim}`,
+    impact: `Utilization of ${victim} reaches ${formatUtilization(worst.utilization)}. ${impact}`,
+    prevention: `Add enough capacity to ${victim} to absorb the failure.`,
   };
 }

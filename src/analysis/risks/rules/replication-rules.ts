@@ -44,11 +44,18 @@ export const readAfterWrite = hazardRule({
       );
       if (reads.length === 0) continue;
       const readsPerSecond = sumBy(reads, ({ perSecond, writesPerSecond }) => perSecond - writesPerSecond);
+      const effect =
+        "Replication is async, so a read just after a write can return the old value. A write burst can raise the lag to seconds.";
       return {
         nodes: [call.to],
         title: `Users may not see their own writes to ${node.name}`,
         evidence: { readsPerSecond, lagMsP99: call.replica?.lagMs.p99 ?? null },
-        impact: `${formatRateOf(readsPerSecond, "reads")} go to ${call.to.name}${crossesRegions(call) ? ` in ${regionOf(call.to)}` : ""}. Replication is async, so a read just after a write can return the old value. A write burst can raise the lag to seconds.`,
+        impact: `${formatRateOf(readsPerSecond, "reads")} go to ${call.to.name}${crossesRegions(call) ? ` in ${regionOf(call.to)}` : ""}. ${effect}`,
+        forSet: ({ name, count }) => ({
+          title: `Users may not see their own writes to ${name}`,
+          evidence: { readsPerSecond: count * readsPerSecond },
+          impact: `${formatRateOf(count * readsPerSecond, "reads")} go to their replicas. ${effect}`,
+        }),
         detection: "Replication lag above one second.",
         response: "Route these reads to the primary until the replicas catch up.",
         prevention:
@@ -79,6 +86,7 @@ function crashLossOf(node: NodeFacts, { requirements }: DesignFacts): Finding | 
   const rpoMs = requirements.recoveryPointObjectiveMs ?? null;
   const rpo = rpoMs === null ? "" : ` The RPO is ${rpoMs === 0 ? "zero" : formatDurationMs(rpoMs)}.`;
   const change = { standbys: Math.max(1, standbys), replication: "synchronous-standby" };
+  const action = standbys > 0 ? "Replicate synchronously to the standby of" : "Add a synchronous standby to";
   return {
     ...(meetsLoss === false && { harm: "missed-objective" }),
     ...(!isShown && standbys > 0 && { assumption: "whether its standby is synchronous" }),
@@ -88,7 +96,8 @@ function crashLossOf(node: NodeFacts, { requirements }: DesignFacts): Finding | 
     detection: "Replication lag.",
     response: "Keep the old primary's log, and reconcile the writes that the new one lacks.",
     prevention: "Fail over to a synchronous standby, or set an RPO that allows this loss.",
-    ...(standbys >= 0 && { fix: nodeFix(`Give ${name} a synchronous standby`, node, change) }),
+    ...(standbys >= 0 && { fix: { ...nodeFix(`${action} ${name}`, node, change), action } }),
+    forSet: (members) => ({ title: `A failover of one of ${members.name} loses confirmed writes` }),
   };
 }
 

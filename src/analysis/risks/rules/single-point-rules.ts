@@ -1,4 +1,5 @@
 import type { SinglePoint } from "#src/analysis/compile/results/availability/single-points-of-failure.ts";
+import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeBacklogs, describeLoadImpact } from "#src/analysis/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/analysis/what-if/outage.ts";
@@ -22,7 +23,7 @@ import {
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatDowntime, formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Harm, OutageImpact } from "#src/core/results/finding.ts";
-import { definedFields, descending, keyBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, descending, idsOf, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -31,7 +32,13 @@ import { hasBoundedBacklog, isRetriedUpstream, needsSolution } from "../evaluati
 import { harmsRequests, solveOutages, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { insufficientRedundancyRuleId } from "../rule-ids.ts";
-import { describeSinglePoint, formatFailureTitle, formatSubject, worstFailedFraction } from "./outage-text.ts";
+import {
+  describeSetOutage,
+  describeSinglePoint,
+  formatFailureTitle,
+  formatSubject,
+  worstFailedFraction,
+} from "./outage-text.ts";
 
 /** Finds the components that a journey can't do without, from the design's structure alone. */
 const noRedundancy: StructuralRule = {
@@ -299,7 +306,8 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatUtilization(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
   };
   const name = nameOf(target);
-  const overloads = worst && (worst.id === target ? "the rest" : nameOf(worst.id));
+  const victim = worst && equalsSubject(resolved.design, worst.id, idsOf(overloaded)).name;
+  const overloads = worst?.id === target ? "the rest" : victim;
   const subject = scope === "instance" ? `Losing one instance of ${name}` : formatSubject(name, outage);
   return {
     nodes: [target, ...overloaded],
@@ -316,10 +324,11 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     detection: `Failed health checks on ${name}, followed by a rising error rate.`,
     response: `Shed load until ${name} is back.`,
     prevention:
-      worst === undefined
+      victim === undefined
         ? `Add redundancy to ${name}, or give its callers a fallback.`
-        : `Add enough capacity to ${nameOf(worst.id)} to absorb the failure.`,
+        : `Add enough capacity to ${victim} to absorb the failure.`,
     ...(component === undefined ? {} : fixFor(component, scope)),
+    forSet: (members) => describeSetOutage(context, members, outage, { target, text }),
   };
 }
 

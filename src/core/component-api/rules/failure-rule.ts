@@ -9,8 +9,9 @@ import type {
   RiskTopic,
   RiskTrigger,
 } from "#src/core/results/finding.ts";
+import type { SetText } from "#src/core/results/risk.ts";
 import type { FailureImpact } from "./failure-impact.ts";
-import type { ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
+import type { ChangedDesign, DesignFacts, NodeFacts, Subject } from "./rule-facts.ts";
 
 export interface Rule {
   /** The component family and failure mode, such as `cache.down`. Types in the same family share the ID. */
@@ -113,6 +114,8 @@ export interface Finding extends Partial<Pick<Rule, "category" | "harm" | "trigg
   /** Null if the rule's metric doesn't measure this finding. */
   readonly metric?: null;
   readonly fix?: Fix;
+  /** Words the finding for equal members of a set that all have it. By default, the title lists the other members. */
+  readonly forSet?: (members: Subject) => SetText;
 }
 
 /** A what-if variant of the design, with any combination of an edit, failure effects, and a removed node. */

@@ -2,7 +2,15 @@ import { X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { isSinglePoint, listedRisks, membersOf, problemOf, type RiskEntry } from "#src/analysis/risks/listed-risks.ts";
+import {
+  listedRisks,
+  membersOf,
+  problemOf,
+  type RiskEntry,
+  singlePointName,
+  singlePointsIn,
+} from "#src/analysis/risks/listed-risks.ts";
+import { type MergedRisk, unmerged } from "#src/analysis/risks/merge-sets.ts";
 import { formatRiskCount, isOverload, openRisks, openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import { riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
@@ -56,13 +64,11 @@ export function OpenRisks() {
     nodeFilter === null || filterName === null
       ? listedRisks(findings)
       : openRisksOfCard(findings, displayedGroups(session), nodeFilter.id);
-  const isSearchable = candidates.flatMap(membersOf).length >= minRisksForSearch;
+  const isSearchable = candidates.flatMap(rowsOf).length >= minRisksForSearch;
   const query = isSearchable ? search.trim().toLowerCase() : "";
   const design = session.getDesign();
   const shown =
-    query === ""
-      ? candidates
-      : candidates.flatMap(membersOf).filter((risk) => searchTextOf(design, risk).includes(query));
+    query === "" ? candidates : candidates.flatMap(rowsOf).filter((risk) => searchTextOf(design, risk).includes(query));
   const isFiltered = filterName !== null || query !== "";
   const entries = shown.flatMap((entry) => (isOverload(entry) ? splitByCause(entry) : entry));
   const overloads = entries.filter(isOverload);
@@ -104,13 +110,15 @@ export function OpenRisks() {
   );
 }
 
-/** Gives each component its own row, instead of "and 1 similar". */
+const rowsOf = (entry: RiskEntry): readonly MergedRisk[] => entry.members ?? [entry];
+
+/** Gives each component or set its own row, instead of "and 1 similar". */
 function splitByCause(entry: RiskEntry): readonly RiskEntry[] {
-  return [...groupBy(membersOf(entry), problemOf).values()].flatMap(listedRisks);
+  return [...groupBy(rowsOf(entry), problemOf).values()].flatMap((risks) => listedRisks(risks.flatMap(unmerged)));
 }
 
 function describeNoSinglePoints(findings: readonly Risk[]): string {
-  const acceptedCount = findings.filter(isSinglePoint).length;
+  const acceptedCount = singlePointsIn(findings).length;
   if (acceptedCount > 0) return `None, except ${acceptedCount} that you accepted.`;
   if (findings.some(isOverload)) return "None, but the design can't handle this load.";
   return findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
@@ -122,7 +130,7 @@ function describeNoSinglePoints(findings: readonly Risk[]): string {
 function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): ReactElement {
   const session = useSessionCommands();
   const design = useDesign();
-  const points = openRisks(findings).filter(isSinglePoint);
+  const points = singlePointsIn(openRisks(findings));
   const { rows, more } = usePagedRows(points, pageSize);
   return (
     <PaneSection id="spofs" count={points.length}>
@@ -130,7 +138,7 @@ function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): Rea
         {points.length === 0 ? <NoRisksNote>{describeNoSinglePoints(findings)}</NoRisksNote> : null}
         {rows.map((risk) => (
           <PaneLink key={findingKey(risk)} onClick={() => showRisk(session, risk)}>
-            {nodeName(design, risk.at[0] ?? "")}
+            {singlePointName(design, risk)}
           </PaneLink>
         ))}
         {more}
@@ -140,7 +148,9 @@ function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): Rea
   );
 }
 
-function searchTextOf(design: Design, { severity, title, nodes }: Risk): string {
+function searchTextOf(design: Design, risk: MergedRisk): string {
+  const { severity, title } = risk;
+  const nodes = unmerged(risk).flatMap((each) => each.nodes);
   const category = kindOfNode(design, catalog, nodes[0] ?? "")?.category;
   const names = nodeNames(design, nodes);
   return [severity, title, ...names, category === undefined ? "" : categoryTitles[category]].join("\n").toLowerCase();
@@ -185,7 +195,7 @@ const hasRisk = (entry: RiskEntry, key: string | undefined): boolean =>
 function RiskGroup({ entry }: { readonly entry: RiskEntry }) {
   const session = useSessionCommands();
   const isOpen = useUi(toggledRiskSlice, (toggled) => hasRisk(entry, toggled?.key));
-  const members = membersOf(entry);
+  const members = rowsOf(entry);
   const onClick = (): void =>
     uiStore(session).set(toggledRiskSlice, isOpen ? null : { key: findingKey(entry), isExpanded: !entry.sharedFix });
   const summary = summarizeRisk(entry);
@@ -208,11 +218,11 @@ function RiskGroup({ entry }: { readonly entry: RiskEntry }) {
 /** Toggles that have moved the focus. They must not move it again if their row remounts. */
 const handledToggles = new WeakSet<object>();
 
-const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Risk }) {
+const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: MergedRisk }) {
   const session = useSessionCommands();
   const item = useRef<HTMLLIElement>(null);
   const key = findingKey(risk);
-  const toggle = useUi(toggledRiskSlice, (toggled) => (toggled?.key === key ? toggled : null));
+  const toggle = useUi(toggledRiskSlice, (toggled) => (hasRisk(risk, toggled?.key) ? toggled : null));
   const isExpanded = toggle?.isExpanded === true;
   useEffect(() => {
     if (toggle === null || handledToggles.has(toggle)) return;

@@ -62,3 +62,18 @@ test("lists the problems that Hachyderm's operators reported, by severity", asyn
     "Client pools exceed the connection limit of Postgres on Alice",
   );
 });
+
+test("drawn shards have one risk, and accepting it accepts that of each shard", async () => {
+  await renderEditor(sketchFrom("users 10k/s -> api -> shard 1, shard 2, shard 3"));
+  await click("tab", /^Risks/);
+  await click("button", "the three shards");
+  await find("article", "The three shards have no failover replica");
+  await click("button", "Accept risk");
+  await userEvent.type(await find("textbox", /^Reason for accepting/), "Test data");
+  await userEvent.tab();
+  await click("button", "Accept");
+  await expectText(await find("tabpanel", /^Risks/), "None, except 1 that you accepted.");
+  await openSection("Accepted risks");
+  await click("button", "Reopen risk: The three shards have no failover replica");
+  await find("button", "the three shards");
+});

@@ -1,10 +1,11 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { diffFindings } from "#src/analysis/comparison/finding-diff.ts";
+import { elementsOf, mergeSets, unmerged } from "#src/analysis/risks/merge-sets.ts";
 import { openHints } from "#src/analysis/risks/open-risks.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
 import { removeDecisions } from "#src/core/design/commands/decision-commands.ts";
-import { keyBy } from "#src/core/util/collections.ts";
+import { idsOf, keyBy, lookUpAll } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
@@ -75,10 +76,10 @@ function AcceptedRisks() {
   const hasReport = useSession(({ report }) => report !== null);
   if (findings === null || !hasReport) return null;
   const findingsByKey = keyBy(findings, (risk) => findingKey(risk));
-  const active = [...decisions].flatMap(([key, decision]) => {
-    const risk = findingsByKey.get(key);
-    return risk === undefined ? [] : { decision, risk };
-  });
+  const active = mergeSets(lookUpAll(findingsByKey, [...decisions.keys()])).map((risk) => ({
+    risk,
+    accepted: lookUpAll(decisions, unmerged(risk).map(findingKey)),
+  }));
   const inactiveIds = [...decisions].flatMap(([key, { id }]) => (findingsByKey.has(key) ? [] : id));
   function remove(label: string, ids: readonly string[]): void {
     if (session.runOrNotify(label, removeDecisions, { ids })) session.showPage("other-risks");
@@ -86,17 +87,17 @@ function AcceptedRisks() {
   return (
     <PaneSection id="accepted-risks" count={active.length} isCollapsible>
       <ul>
-        {active.map(({ decision, risk }) => (
-          <li key={decision.id} className={styles["accepted"]}>
+        {active.map(({ risk, accepted }) => (
+          <li key={findingKey(risk)} className={styles["accepted"]}>
             <SeverityBadge severity={risk.severity} />
-            <button type="button" onClick={() => session.select(risk.nodes, risk.edges)}>
-              <b>{isolateRtl(risk.title)}</b> <span>{isolateRtl(decision.text ?? "")}</span>
+            <button type="button" onClick={() => session.select(...elementsOf(risk))}>
+              <b>{isolateRtl(risk.title)}</b> <span>{isolateRtl(accepted[0]?.text ?? "")}</span>
             </button>
             {isReadOnly ? null : (
               <Button
                 size="small"
                 aria-label={`Reopen risk: ${risk.title}`}
-                onClick={() => remove("Reopen risk", [decision.id])}
+                onClick={() => remove("Reopen risk", idsOf(accepted))}
               >
                 Reopen
               </Button>

@@ -3,8 +3,8 @@ import type { ReactElement } from "react";
 import { Fragment, useEffect, useRef, useState } from "react";
 import { formatEvidenceLabel, formatEvidenceValue } from "#src/analysis/risks/format-evidence.ts";
 import { formatBudgetUse } from "#src/analysis/risks/format-findings.ts";
+import { acceptRisk, elementsOf, type MergedRisk } from "#src/analysis/risks/merge-sets.ts";
 import { failureOf } from "#src/analysis/risks/risk-failure.ts";
-import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
@@ -24,7 +24,7 @@ import { RiskMissingSettings } from "./risk-missing-settings.tsx";
 import { SeverityBadge } from "./severity-badge.tsx";
 
 interface RiskCardProps {
-  readonly risk: Risk;
+  readonly risk: MergedRisk;
   readonly onCollapse: () => void;
 }
 
@@ -99,7 +99,7 @@ function closeResolvedRisk(session: ReturnType<typeof useSessionCommands>, card:
 }
 
 interface RiskAcceptFormProps {
-  readonly risk: Risk;
+  readonly risk: MergedRisk;
   readonly onAccepted: () => void;
   readonly onCancel: () => void;
 }
@@ -111,8 +111,7 @@ function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
   useEffect(() => formRef.current?.querySelector("textarea")?.focus(), []);
   const isBlank = reason.trim() === "";
   function accept(): void {
-    const finding = { rule: risk.rule, at: risk.at };
-    if (!session.runOrNotify("Accept risk", acceptFinding, { finding, title: risk.title, reason })) return;
+    if (!session.runOrNotify("Accept risk", acceptRisk, { risk, reason })) return;
     setReason(null);
     onAccepted();
   }
@@ -145,7 +144,7 @@ function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
   );
 }
 
-function RiskDetails({ risk }: { readonly risk: Risk }) {
+function RiskDetails({ risk }: { readonly risk: MergedRisk }) {
   const session = useSessionCommands();
   const design = useDesign();
   const node = design.nodes.get(risk.nodes[0] ?? "");
@@ -176,7 +175,7 @@ function RiskDetails({ risk }: { readonly risk: Risk }) {
       {node === undefined ? null : (
         <>
           <div className={styles["actions"]}>
-            <Button size="small" icon={<MousePointer2 />} onClick={() => session.select(risk.nodes, risk.edges)}>
+            <Button size="small" icon={<MousePointer2 />} onClick={() => session.select(...elementsOf(risk))}>
               Select on canvas
             </Button>
             {failureOf(risk)?.type === "down" ? (

@@ -1,3 +1,4 @@
+import { mergeSets } from "#src/analysis/risks/merge-sets.ts";
 import type { Decision } from "#src/core/design/document.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -21,7 +22,7 @@ export function acceptedDecisions({ design }: ReportContext, limit: RowLimit): B
 export function decisionSection({ design, report }: ReportContext): Blocks {
   // Decisions that accept a risk are listed with that risk instead.
   const decided = [...design.decisions.values()].filter(({ accepts }) => accepts === undefined);
-  const accepted = report.risks.flatMap(({ severity, title, acknowledged }) =>
+  const accepted = mergeSets(report.risks).flatMap(({ severity, title, acknowledged }) =>
     acknowledged === undefined
       ? []
       : [[strong(`${title}.`), ` ${severityTitles[severity]} risk, accepted: ${acknowledged}`]],

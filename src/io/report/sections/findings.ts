@@ -25,7 +25,7 @@ export function riskSection(
       ...text(risks.length === 0 ? describeNoRisks(report) : "None besides the missed SLOs."),
     ];
   const shown = candidates.slice(0, limit(8));
-  const impactOf = (entry: RiskEntry): string => (namesSimilar ? entry : (membersOf(entry)[0] ?? entry)).impact;
+  const impactOf = (entry: RiskEntry): string => (namesSimilar ? entry : (entry.members?.[0] ?? entry)).impact;
   const remedyOf = (risk: Risk): string => {
     const index = actions.findIndex(({ riskKeys }) => riskKeys.includes(findingKey(risk)));
     const action = actions[index];

@@ -9,10 +9,10 @@ import {
 } from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
-import { isSinglePoint } from "#src/analysis/risks/listed-risks.ts";
+import { singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -107,11 +107,11 @@ function singlePointWarning({
   design,
   report,
 }: Pick<ReportContext, "design" | "report">): Pick<Extract<Block, { type: "verdict" }>, "warning"> {
-  const open = openRisks(report.risks).filter(isSinglePoint);
-  const accepted = report.risks.filter(isSinglePoint).filter(({ acknowledged }) => acknowledged !== undefined);
+  const open = singlePointsIn(openRisks(report.risks));
+  const accepted = singlePointsIn(report.risks.filter(({ acknowledged }) => acknowledged !== undefined));
   const listed = open.length > 0 ? open : accepted;
   if (listed.length === 0) return {};
-  const names = listed.map(({ at: [id = ""] }) => truncateToWidth(nodeName(design, id), { size: fontSizes.note }, 110));
+  const names = listed.map((risk) => truncateToWidth(singlePointName(design, risk), { size: fontSizes.note }, 110));
   const isSevere = open.some(({ severity }) => severity === "critical" || severity === "high");
   const others = listed === open && accepted.length > 0 ? ` Excludes ${accepted.length} accepted.` : "";
   return {

@@ -39,6 +39,9 @@ export const slowQueryRule: FailureRule<ScannedStore> = {
     const names = (blockingCalls.length > 0 ? blockingCalls : syncCalls).map(({ from }) => from.name).join(", ");
     return {
       title: `${name} saturates if queries get ${formatIncrease(factor)} slower`,
+      forSet: ({ capitalized }) => ({
+        title: `${capitalized} saturate if queries get ${formatIncrease(factor)} slower`,
+      }),
       ...(!exceedsTarget(demandUtilization) && { harm: "hygiene" }),
       budgetImpact: fails(minutesAboveLoad(factor)),
       evidence: { factorTolerated: factor, utilization: demandUtilization, waitMsMean: waitMs.mean, callers: names },
