@@ -236,7 +236,7 @@ describe.each(realisticDesigns.filter(({ id }) => id === "food"))("the report fo
 test("the report groups identical components, and the full report lists each source once", async () => {
   const { blocks } = buildReport(contextWithOutages(await drawnShardsDesign()), full);
   const names = rowsOf(blocks).map(([name = ""]) => name);
-  expect(names).toContain("4 × Links: CPU");
+  expect(names).toContain("Links 1 to 4: CPU");
   expect(names.filter((name) => /^Links \d of 4/.test(name))).toEqual([]);
   const [assumptions] = blocks.flatMap((block) =>
     block.type === "appendix" && block.title === "A. Assumption details" ? [block.blocks] : [],

@@ -7,6 +7,8 @@ import { ascending, lookUpAll } from "#src/core/util/collections.ts";
 
 const countWords = ["two", "three", "four", "five", "six", "seven", "eight", "nine"];
 const numbered = /^(?<stem>.*\S) ?(?<!\d)(?<number>\d+)$/u;
+/** The ending of a name such as "Links 1 of 4". */
+const total = /(?<=\d) of \d+$/;
 
 /** Names several components at once: "the three shards", "Orders 1 to 4", or "Active LB and Passive LB". */
 export function nameMembers(design: Design, catalog: Catalog, ids: readonly string[]): string {
@@ -17,12 +19,13 @@ export function nameMembers(design: Design, catalog: Catalog, ids: readonly stri
 export function subjectOf(design: Design, catalog: Catalog, ids: readonly string[]): Subject {
   const count = ids.length;
   const names = nodeNames(design, ids);
-  const stem = sharedStem(names);
+  const withoutTotals = names.map((name) => name.replace(total, ""));
+  const stem = sharedStem(withoutTotals);
   if (stem !== null && isWholeType(design, catalog, ids, stem) && isRegularNoun(stem)) {
     const plural = `${countWords[count - 2] ?? count} ${stem.toLowerCase()}s`;
     return { name: `the ${plural}`, capitalized: `The ${plural}`, count };
   }
-  const name = (stem === null ? null : formatRange(names)) ?? formatNameList(names);
+  const name = (stem === null ? null : formatRange(withoutTotals)) ?? formatNameList(names);
   return { name, capitalized: name, count };
 }
 

@@ -22,6 +22,7 @@ describe("nameMembers", () => {
     ["api-gateway", numbered("API gateway", 3), "API gateway 1 to 3"],
     ["search-index", numbered("Index", 2), "Index 1 and Index 2"],
     ["shard", ["Orders 10", "Orders 9", "Orders 11"], "Orders 9 to 11"],
+    ["shard", ["Links 1 of 3", "Links 2 of 3", "Links 3 of 3"], "Links 1 to 3"],
     ["shard", ["Orders", "Orders 2", "Orders 3"], "Orders, Orders 2, and Orders 3"],
     ["shard", ["A 1", "A 3", "A 5", "A 7", "A 9"], "A 1, A 3, A 5, and 2 others"],
     ["load-balancer", ["Active LB", "Passive LB"], "Active LB and Passive LB"],
