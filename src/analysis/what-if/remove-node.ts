@@ -13,7 +13,7 @@ import { keyBy, sumBy, unique } from "#src/core/util/collections.ts";
 
 /** How callers behave after a node is removed from the design. */
 export type Bypass =
-  /** Callers call the next node directly. Applies to a read-through cache or a router with one target. */
+  /** Callers call the next node directly. Applies to a cache in line or a router with one target. */
   | "asks-behind"
   /** Callers shift the traffic to copies of the node. */
   | "asks-others"
@@ -144,7 +144,8 @@ function bypassOf(
   incoming: readonly ResolvedEdge[],
 ): Bypass {
   const { design, outgoing } = resolved;
-  if (isPassThrough(node) && hasDownstream) return "asks-behind";
+  const isInLine = incoming.some(({ origins }) => origins !== undefined);
+  if ((isPassThrough(node) || isInLine) && hasDownstream) return "asks-behind";
   if (isBackedCache(resolved, node) && !incoming.some(({ isAdmissionCheck }) => isAdmissionCheck)) return "misses";
   const isRemoved = ({ target }: ResolvedEdge): boolean => target === node;
   const hasOthers = incoming.every((edge) => {

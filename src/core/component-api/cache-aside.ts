@@ -1,6 +1,6 @@
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ComponentKind, EdgeHints } from "./kind.ts";
-import { isStoreRole } from "./visit-context.ts";
+import { isStoreRole, type Role } from "./visit-context.ts";
 
 /** A component as its callers see it. */
 export interface Callee {
@@ -31,6 +31,11 @@ function isProxy({ kind, expectations }: Callee): boolean {
 /** A cache is cache-aside if its component type requires that, or if it has no origin to serve its misses. */
 export function isCacheAside<Node extends Callee>(cache: Node, targetsOf: TargetsOf<Node>): boolean {
   return cache.expectations.cacheAside === true || targetsOf(cache).length === 0;
+}
+
+/** Whether a cache's caller can query the origin itself, as cache-aside requires. That takes application code. */
+export function canCacheAside({ role }: { readonly role: Role }): boolean {
+  return role === "server";
 }
 
 /** Returns the data stores and replicas that a call reaches through routers, or null if it can reach anything else. */

@@ -7,6 +7,7 @@ import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies } from "../resolve/copies.ts";
 import { outgoingEdges, type ResolvedDesign, type ResolvedEdge } from "../resolve/resolved-design.ts";
 import type { ScenarioState } from "../scenario.ts";
+import { withOriginCalls } from "./origin-calls.ts";
 
 /**
  * Returns the calls that a proxy's health check makes through the edge's target: the target's required sync calls,
@@ -17,7 +18,7 @@ export function checkedDependencies(resolved: ResolvedDesign, edge: ResolvedEdge
   if (check?.includesDependencies !== true) return [];
   if (check.isEndToEnd === true) return endToEndDependencies(resolved, edge);
   const requiredCalls = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => {
-    const calls = outgoingEdges(resolved, target);
+    const calls = withOriginCalls(resolved, outgoingEdges(resolved, target));
     const hasAlternative =
       calls.some(({ condition }) => condition === "fallback") || (target.kind.role === "router" && calls.length > 1);
     if (hasAlternative) return [];
@@ -34,7 +35,8 @@ export function checkedDependencies(resolved: ResolvedDesign, edge: ResolvedEdge
  * Returns the calls that a read through the edge needs, in every tier. Behind a group of copies, only the components
  * that all of them need count.
  */
-function endToEndDependencies({ design, edges }: ResolvedDesign, edge: ResolvedEdge): readonly ResolvedEdge[] {
+function endToEndDependencies(resolved: ResolvedDesign, edge: ResolvedEdge): readonly ResolvedEdge[] {
+  const { design, edges } = resolved;
   const known = new Map<number, readonly ResolvedEdge[]>();
   const readers = [...design.journeys.values()].filter(({ operation }) => operation !== "write");
   const isRequired = (call: ResolvedEdge): boolean =>
@@ -51,7 +53,8 @@ function endToEndDependencies({ design, edges }: ResolvedDesign, edge: ResolvedE
     if (cached !== undefined) return cached;
     // A call that returns to this node adds nothing.
     known.set(target.index, []);
-    const calls = edges.filter(({ source }) => source.index === target.index);
+    const drawn = edges.filter(({ source }) => source.index === target.index);
+    const calls = withOriginCalls(resolved, drawn);
     if (target.kind.role === "broker" || calls.some(({ condition }) => condition === "fallback")) return [];
     const needed = groupCopies(calls.filter(isRequired)).flatMap((copies) =>
       copies

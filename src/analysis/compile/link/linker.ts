@@ -11,6 +11,7 @@ import { getOrCreate } from "#src/core/util/collections.ts";
 import type { CompiledDesign, Solver } from "../compiled-design.ts";
 import { closedPopulationOf } from "../journey-rates.ts";
 import { journeyPeakRate, shortBurstsOf } from "../peak-rates.ts";
+import { isOriginCall } from "../resolve/cache-lookups.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { callsOnPath } from "../resolve/call-paths.ts";
 import { describeEdgeCalls, nameOf } from "../resolve/display-names.ts";
@@ -45,6 +46,7 @@ import {
 import { isBypassable } from "./failed-targets.ts";
 import { missingFileFraction } from "./missing-file-fraction.ts";
 import { buildNodeStations } from "./node-stations.ts";
+import { planOriginCalls } from "./origin-calls.ts";
 import { PartitionLayout } from "./partition-layout.ts";
 import { withPriorities } from "./priorities.ts";
 import { enforcedQuotas } from "./quotas.ts";
@@ -163,7 +165,7 @@ export function linkDesign(
     const routine = routines[index];
     if (routine === undefined) throw new Error(`No routine ${index}`);
     const journeyId = journeyIds[request.journey] ?? "";
-    const edges = callsOnPath(edgesForJourney(outgoingEdges(resolved, node), journeyId), request.path);
+    const edges = callsAt(node, request).filter((edge) => request.stopsAtCache !== true || !isOriginCall(edge));
     const program = planTransactions(resolved, pinEdges(edges, request.pinnedEdge), {
       journeyId,
       operation: request.operation,
@@ -173,6 +175,10 @@ export function linkDesign(
       build: (planned) => programOf(node, request, routine.outcome, planned),
     });
     routines[index] = { ...routine, program };
+  }
+
+  function callsAt(node: ResolvedNode, { journey, path }: VisitRequest): readonly ResolvedEdge[] {
+    return callsOnPath(edgesForJourney(outgoingEdges(resolved, node), journeyIds[journey] ?? ""), path);
   }
 
   function poolOf(edge = -1): number | null {
@@ -190,12 +196,7 @@ export function linkDesign(
     });
   }
 
-  function programOf(
-    node: ResolvedNode,
-    request: VisitRequest,
-    outcome: "hit" | "miss" | null,
-    edges: readonly ResolvedEdge[],
-  ): Program {
+  function planAt(node: ResolvedNode, request: VisitRequest): PlanContext {
     const { journey, operation } = request;
     const journeyId = journeyIds[journey] ?? "";
     const linker: CallLinker = {
@@ -211,19 +212,34 @@ export function linkDesign(
       send: (edge, call) => fullQueueSenders?.get(edge.index)?.(call) ?? { op: "send", call },
     };
     const declaredEdges = allOutgoing[node.index] ?? [];
-    const plan: PlanContext = {
+    return {
       journeyId,
       operation,
       linker,
       hasOutgoingCalls: (other) => outgoingEdges(resolved, other).length > 0,
       isBypassable: (edge) => isBypassable(edge, declaredEdges),
       cacheShares: (edge) => cacheShares(resolved, edge),
+      originCalls: (edge, keys) => {
+        if (edge.origins === undefined) return null;
+        const next = requestOverEdge(edge, request, journeyId, keys, loops);
+        return planOriginCalls(edge, loops.restrict(callsAt(edge.target, next), next), planAt(edge.target, next));
+      },
       isEmptyFallback: (call) =>
         operationOver(call, operation) === "read" &&
         resolved.emptyFallbacks?.some(({ journey, edge }) => journey === journeyId && edge === call.edge.id) === true,
       declaredEdges,
       shards: node.kind.role === "router" ? shardsBehind(declaredEdges) : null,
     };
+  }
+
+  function programOf(
+    node: ResolvedNode,
+    request: VisitRequest,
+    outcome: "hit" | "miss" | null,
+    edges: readonly ResolvedEdge[],
+  ): Program {
+    const { journey, operation } = request;
+    const plan = planAt(node, request);
     const station = stationOfNode[node.index] ?? null;
     const lane = laneOf(stations[station ?? -1], journey);
     const failureFraction = operation === "read" ? missingFileFraction(resolved, node) : 0;
@@ -351,16 +367,16 @@ export function linkDesign(
   }
 
   function callTo(edge: ResolvedEdge, routine: number, networkMs = edge.networkMs): number {
-    const key = `${edge.index}|${routine}|${edge.callIndex ?? ""}`;
+    const key = `${edge.index}|${routine}|${edge.callIndex ?? ""}${JSON.stringify(edge.lookups) ?? ""}`;
     return getOrCreate(callIndex, key, () => {
       const index = callSites.length;
       const delivery = deliveryPolicyOf(resolved, edge, state);
       callSites.push({
         edge: edge.index,
         callIndex: edge.callIndex,
+        ...(edge.lookups !== undefined && { lookups: edge.lookups }),
         routine,
         networkMs,
-
         timeoutMs: delivery ? null : edge.timeoutMs,
         retries: delivery ? 0 : edge.retries,
         backoffMs: edge.backoffMs,

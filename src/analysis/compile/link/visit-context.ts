@@ -221,20 +221,27 @@ function callsForOutcome(
   outcome: "hit" | "miss" | null,
   plan: PlanContext,
 ): Program {
-  const isOwn = (edge: ResolvedEdge): boolean => isCacheCondition(edge.condition) && edge.of === node.node.id;
-  const planForMisses = (missed: number): Program =>
-    planCallsInOrder(
-      edges.flatMap((edge) => {
-        if (!isOwn(edge)) return scaleCalls([edge], count, plan.journeyId);
-        const keys = edge.condition === "miss" ? missed : count - missed;
-        return keys === 0 ? [] : scaleCalls([{ ...edge, condition: "always", of: null }], keys, plan.journeyId);
-      }),
-      plan,
-    );
+  const planForMisses = (missed: number): Program => planCacheCalls(edges, count, missed, plan);
   // Treat a write as a miss for every key, so that it reaches the cache's origin.
   if (plan.operation === "write") return planForMisses(count);
   if (outcome === null) return drawCacheOutcome(node.index, count, hitRatio, planForMisses);
   return outcome === "hit" ? planForMisses(0) : branchOnMisses(count, hitRatio, planForMisses, false);
+}
+
+/** Builds the calls over a cache's own edges for `count` keys, of which `missed` weren't in the cache. */
+export function planCacheCalls(
+  edges: readonly ResolvedEdge[],
+  count: number,
+  missed: number,
+  plan: PlanContext,
+): Program {
+  const calls = edges.flatMap((edge) => {
+    const isOwn = isCacheCondition(edge.condition) && edge.of === edge.source.node.id;
+    if (!isOwn) return scaleCalls([edge], count, plan.journeyId);
+    const keys = edge.condition === "miss" ? missed : count - missed;
+    return keys === 0 ? [] : scaleCalls([{ ...edge, condition: "always", of: null }], keys, plan.journeyId);
+  });
+  return planCallsInOrder(calls, plan);
 }
 
 /** Sends messages asynchronously, to one consumer by weight or to all consumers. A cache sends to its origin. */

@@ -21,6 +21,8 @@ export interface VisitRequest
   readonly keys?: KeyRange;
   /** At a pooler: the index of the edge whose server connection the caller already has. */
   readonly pinnedEdge?: number;
+  /** At an in-line cache: set if its caller makes the calls to its origins. */
+  readonly stopsAtCache?: true;
 }
 
 /**
@@ -37,6 +39,7 @@ export function requestVariantKey({
   isLastRound,
   origin,
   pinnedEdge,
+  stopsAtCache,
   path,
   bytes,
 }: VisitRequest): string {
@@ -46,7 +49,8 @@ export function requestVariantKey({
   const progress = `${isLastRound === true ? " last" : ""}${origin === undefined ? "" : ` from ${origin}`}`;
   const pinned = pinnedEdge === undefined ? "" : ` over ${pinnedEdge}`;
   const payload = bytes === undefined ? "" : ` bytes ${bytes.request}+${bytes.response}`;
-  return `${size}${payload}${isScatter === true ? " scatter" : ""}${range}${batch}${progress}${pinned}${path ? ` path ${path}` : ""}`;
+  const reach = `${isScatter === true ? " scatter" : ""}${stopsAtCache === true ? " stops" : ""}`;
+  return `${size}${payload}${reach}${range}${batch}${progress}${pinned}${path ? ` path ${path}` : ""}`;
 }
 
 /**
@@ -83,6 +87,7 @@ export function requestOverEdge(
     ...(bytes.total > 0 && (forwarded !== null || forwardsBody(edge.target)) && { bytes }),
     ...(edge.isScatter === true && operation === "read" && { isScatter: true }),
     ...(edge.pinnedEdge !== undefined && { pinnedEdge: edge.pinnedEdge }),
+    ...(edge.stopsAtCache === true && { stopsAtCache: true }),
     // Pass on the key range, so that a write reaches only the replicas of its shard.
     ...(from.keys !== undefined && edge.mode === "replication" && isShardReplica(edge.target) && { keys: from.keys }),
     ...(path !== undefined && { path }),

@@ -1,6 +1,8 @@
+import { canCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { isCacheCondition } from "#src/core/design/queries.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { CallGroup } from "./call-group.ts";
-import type { ResolvedEdge } from "./resolved-design.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** The results of a request's earlier lookups, by cache ID. */
 export type CacheOutcomes = ReadonlyMap<string, "hit" | "miss">;
@@ -49,4 +51,30 @@ export function endOfBranches(groups: readonly CallGroup[], start: number, outco
 
 function cacheReadBy({ cache, operation }: ResolvedEdge): string | null {
   return cache === null || operation === "write" ? null : cache.node.id;
+}
+
+/** Whether a cache's connection shows a call that its caller makes, if the cache is cache-aside and in line. */
+export function isOriginCall({ mode }: ResolvedEdge): boolean {
+  return mode === "synchronous";
+}
+
+/**
+ * Sets `origins` on each call to a cache-aside cache whose misses are drawn as its own calls, as in
+ * `api -> cache -> database`. The caller makes those calls, so it can do without the cache. Nothing else decides this.
+ */
+export function withInLineOrigins(outgoing: ResolvedDesign["outgoing"]): ResolvedDesign["outgoing"] {
+  const callsOf = ({ index }: ResolvedNode): readonly ResolvedEdge[] => (outgoing[index] ?? []).filter(isOriginCall);
+  const isInLine = ({ target }: ResolvedEdge): boolean =>
+    target.expectations.cacheAside === true && callsOf(target).some(({ condition }) => condition === "miss");
+  const nextTier = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => callsOf(target).filter(isInLine);
+  const fromCode = outgoing.flat().filter((edge) => canCacheAside(edge.source.kind) && isInLine(edge));
+  if (fromCode.length === 0) return outgoing;
+  const lookups = reachableFrom(fromCode.filter(isOriginCall), nextTier);
+  // Caches that call each other in a loop have no last tier.
+  const isInLoop = (edge: ResolvedEdge): boolean => reachableFrom(nextTier(edge), nextTier).has(edge);
+  const withOrigins = (edge: ResolvedEdge): ResolvedEdge => {
+    if (!lookups.has(edge) || isInLoop(edge)) return edge;
+    return { ...edge, origins: callsOf(edge.target).map(({ target }) => target) };
+  };
+  return outgoing.map((edges) => edges.map(withOrigins));
 }

@@ -20,6 +20,9 @@ export interface CallLinker {
   send(edge: ResolvedEdge, call: number): Program;
 }
 
+/** Builds the calls that follow for the keys that hit, or for those that missed. */
+export type CallsForKeys = (outcome: "hit" | "miss", keys: number) => Program;
+
 export interface PlanContext {
   readonly journeyId: string;
   readonly operation: "read" | "write";
@@ -29,6 +32,8 @@ export interface PlanContext {
   /** Whether the edge leads to a cache-aside cache, which the caller can skip. */
   isBypassable(edge: ResolvedEdge): boolean;
   cacheShares(edge: ResolvedEdge): readonly CacheShare[];
+  /** Returns the calls that are drawn behind an in-line cache, for a round trip of `keys`. Null if there are none. */
+  originCalls?(edge: ResolvedEdge, keys: number): CallsForKeys | null;
   /** Whether the fallback's store lacks the data that this request reads. */
   isEmptyFallback?(edge: ResolvedEdge): boolean;
   /** The current node's edges, including those that it avoids in this scenario. */

@@ -98,7 +98,11 @@ export function conditionReport(
 /** Whether the caller skips this cache because of an outage, so that every read is a miss. */
 function isBypassed({ edges, outgoing }: ResolvedDesign, caller: ResolvedNode, cache: ResolvedNode): boolean {
   const isLookup = (edge: ResolvedEdge): boolean => edge.source === caller && edge.cache === cache;
-  return caller !== cache && outgoing[caller.index]?.some(isLookup) === false && edges.some(isLookup);
+  if (caller === cache) {
+    const lookups = outgoing.flat().filter(({ target }) => target === cache);
+    return lookups.length > 0 && lookups.every(({ origins, isAvoided }) => origins !== undefined && isAvoided === true);
+  }
+  return outgoing[caller.index]?.some(isLookup) === false && edges.some(isLookup);
 }
 
 /** Attempts per second on an edge, across all journeys. `weightOf` gives an amount per attempt instead of 1. */

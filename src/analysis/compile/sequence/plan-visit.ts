@@ -5,7 +5,7 @@ import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { batchSize } from "../resolve/batches.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
-import { callsOnPath } from "../resolve/call-paths.ts";
+import { callsOnPath, pathOver } from "../resolve/call-paths.ts";
 import { applicableEdges, meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { mergeCopies } from "../resolve/copies.ts";
@@ -16,28 +16,47 @@ import { type OutlinedCall, outlineCalls } from "./outline-calls.ts";
 /** The parts of a call that are the same at every load, and wherever its caller appears in the sequence. */
 export interface PlannedCall extends Pick<OutlinedCall, "key" | "frames"> {
   readonly edge: ResolvedEdge;
+  readonly atTarget: Omit<Requests, "journey">;
   readonly fields: Omit<SequenceCall, "visits" | "latency" | "items" | "omitted">;
 }
 
 /** The requests of one journey, operation, and path at one node. */
-type Requests = Pick<Routine, "journey" | "node" | "operation" | "path">;
+export type Requests = Pick<Routine, "journey" | "node" | "operation" | "path">;
 
 const handlerGroups = new WeakMap<CompiledDesign, Map<string, Routine[]>>();
 const plans = new WeakMap<readonly Routine[], readonly PlannedCall[]>();
 
 const visitKey = ({ journey, node, operation, path }: Requests): string => `${journey} ${node} ${operation} ${path}`;
 
-export function callKey({ model }: CompiledDesign, call: number, isSent: boolean): string {
-  const { edge = -1, callIndex } = model.calls[call] ?? {};
-  return keyOf({ index: edge, callIndex }, isSent);
+/**
+ * Returns the key of a call among a node's calls, or null if it isn't one. The sequence follows the connections, so a
+ * call behind an in-line cache is the cache's own, and is part of the lookup for the cache's caller.
+ */
+export function callKey(
+  { model, resolved }: CompiledDesign,
+  node: number,
+  call: number,
+  isSent: boolean,
+): string | null {
+  const site = model.calls[call];
+  if (site === undefined) return null;
+  const own = [...(site.lookups ?? []), site].find(({ edge }) => resolved.edges[edge]?.source.index === node);
+  return own === undefined ? null : keyOf({ index: own.edge, callIndex: own.callIndex }, isSent && own === site);
 }
 
 function keyOf({ index, callIndex }: Pick<ResolvedEdge, "index" | "callIndex">, isSent: boolean): string {
   return `${index} ${callIndex} ${isSent}`;
 }
 
-/** Returns the calls that a component can make for the requests, in order. */
-export function planVisit(compiled: CompiledDesign, requests: Requests): readonly PlannedCall[] {
+/**
+ * Returns the calls that a component can make for the requests, in order.
+ * @param callers For an in-line cache, the handlers that make its calls.
+ */
+export function planVisit(
+  compiled: CompiledDesign,
+  requests: Requests,
+  callers: readonly Routine[] = [],
+): readonly PlannedCall[] {
   if (compiled.resolved.outgoing[requests.node]?.length === 0) return [];
   const groups = getOrCreate(handlerGroups, compiled, () =>
     groupBy(
@@ -46,6 +65,7 @@ export function planVisit(compiled: CompiledDesign, requests: Requests): readonl
     ),
   );
   const handlers = getOrCreate(groups, visitKey(requests), () => []);
+  if (callers.length > 0) return withSplits(planCalls(compiled, requests, [...handlers, ...callers]));
   return getOrCreate(plans, handlers, () => withSplits(planCalls(compiled, requests, handlers)));
 }
 
@@ -97,13 +117,14 @@ function planCalls(
       condition: conditionOf(edge, outlined, operation),
       calls: (outlined.refreshProbability ?? 1) * callsOf(edge),
     };
-    return { key: outlined.key, frames: outlined.frames, edge, fields };
+    const atTarget = { node: edge.target.index, operation: fields.operation, path: pathOver(edge, path) };
+    return { key: outlined.key, frames: outlined.frames, edge, atTarget, fields };
   }
 
   const byKey = new Map(
     edges.flatMap((edge) => [false, true].map((isSent) => [keyOf(edge, isSent), { edge, isSent }] as const)),
   );
-  const made = outlineCalls(handlers, (call, isSent) => callKey(compiled, call, isSent)).flatMap((outlined) => {
+  const made = outlineCalls(handlers, (call, isSent) => callKey(compiled, node, call, isSent)).flatMap((outlined) => {
     const found = byKey.get(outlined.key);
     return found === undefined || outlined.refreshProbability === 0 ? [] : plan(outlined, found.edge, found.isSent);
   });

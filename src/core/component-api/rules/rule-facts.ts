@@ -171,6 +171,8 @@ export interface CallFacts
   readonly order: number;
   /** ID of the cache that the call reaches, directly or through a proxy. */
   readonly cacheId: string | null;
+  /** Whether the target is a cache-aside cache that is drawn in line, so that the caller makes the calls behind it. */
+  readonly isInLineLookup: boolean;
   /** Whether routes define all calls over this connection. */
   readonly followsRoutes: boolean;
   readonly operation: "read" | "write" | null;

@@ -304,6 +304,8 @@ export interface CallSite {
   readonly edge: number;
   /** The index in the caller's list, if the journey's route has one. The solvers ignore it. */
   readonly callIndex?: number | undefined;
+  /** The calls to the in-line caches that this call is drawn behind, outermost first. The solvers ignore it. */
+  readonly lookups?: readonly Pick<CallSite, "edge" | "callIndex">[];
   readonly routine: number;
   /** Constant round-trip time, split evenly before and after the visit. */
   readonly networkMs: number;

@@ -91,7 +91,9 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
 function hasNoFallback(node: NodeFacts): boolean {
   if (node.metrics.units > 1 && node.callees.length > 0) return false;
   return lookupsOf(node).some(
-    ({ from, optional, cacheId }) =>
-      !optional && !from.callees.some(({ of, condition }) => of === cacheId || condition === "fallback"),
+    ({ from, optional, cacheId, isInLineLookup }) =>
+      !optional &&
+      !isInLineLookup &&
+      !from.callees.some(({ of, condition }) => of === cacheId || condition === "fallback"),
   );
 }
