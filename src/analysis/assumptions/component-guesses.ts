@@ -267,6 +267,15 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
         .map((ratio) => ({ label: labelOf(ratio), values: { hitRatio: ratio } })),
     };
   }
+  if ("strategy" in values) {
+    return {
+      question: `How do the misses of ${name} reach its origin?`,
+      label: "read-through",
+      reason: `Guessed because a caller of ${name} runs no application code, which cache-aside requires.`,
+      effect: "Requests fail if the cache is down",
+      alternatives: [],
+    };
+  }
   if ("readFrom" in values) {
     return {
       question: `Which instances serve the reads of ${name}?`,

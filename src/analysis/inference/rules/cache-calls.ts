@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { queryStoreKinds } from "#library/families.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { hasAny } from "#src/core/component-api/names/tokens.ts";
+import type { JsonValue } from "#src/core/design/document.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -15,7 +16,7 @@ import {
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
-import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
+import { guessStrategy, hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, isUndecided, limitToJourneys, operationsOn, type Visit } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
@@ -29,10 +30,17 @@ const callees = new WeakMap<SketchNode, CalledNode>();
 function calleeOf(node: SketchNode): CalledNode {
   return getOrCreate(callees, node, () => {
     const kind = catalog.get(node.kind);
-    const strategy = node.kind === "cache" ? node.record.settings?.["strategy"] : undefined;
+    const strategy = node.kind === "cache" ? strategyOf(node) : undefined;
     const expectations = kind?.edges(definedFields({ strategy })) ?? { incomingMode: "synchronous" };
     return { node, kind: kind ?? { role: node.role, category: "compute" }, expectations };
   });
+}
+
+/** A strategy that was guessed from the callers can be outdated. */
+function strategyOf(cache: SketchNode): JsonValue | undefined {
+  const { settings, guessed } = cache.record;
+  const stored = guessed?.["strategy"] === "worker" ? undefined : settings?.["strategy"];
+  return stored ?? (guessed === undefined ? undefined : guessStrategy(cache)["strategy"]);
 }
 
 const targetsOf = ({ node }: CalledNode): readonly CalledNode[] => node.outgoing.map(({ target }) => calleeOf(target));

@@ -1,6 +1,11 @@
+import { catalog } from "#library/catalog.ts";
+import { canCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { hasAny, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
+import type { Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import type { SketchEdge, SketchNode } from "../sketch.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { isSync, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { getsOnlyLogins } from "./product-guesses.ts";
 
 const credentials = tokenize("session token");
@@ -31,16 +36,33 @@ export function hasUserHitRate({ record }: SketchNode): boolean {
   return userSettings(record)["hitRatio"] !== undefined;
 }
 
+/** Whether the node is a cache whose strategy is cache-aside, or isn't stated. */
+function allowsCacheAside({ kind, record }: SketchNode): boolean {
+  if (kind !== "cache") return false;
+  const stated = definedFields({ strategy: userSettings(record)["strategy"] });
+  return catalog.get(kind)?.edges(stated).cacheAside === true;
+}
+
+/** An in-line cache must fetch its own misses if a caller runs no application code. */
+export function guessStrategy(cache: SketchNode): Settings {
+  if (!cache.outgoing.some(isSync)) return {};
+  const callersOf = (node: SketchNode): readonly SketchNode[] =>
+    allowsCacheAside(node) ? node.incoming.filter(isSync).map(({ source }) => source) : [];
+  const callers = [...reachableFrom(callersOf(cache), callersOf)];
+  return callers.every((caller) => canCacheAside(caller) || allowsCacheAside(caller))
+    ? {}
+    : { strategy: "read-through" };
+}
+
 const isPlain = ({ values, label, skippedBy }: SketchEdge): boolean => values.size + label.size + skippedBy.size === 0;
 
 /** If every caller of a cache also calls its database, the cache's own arrow to it shows the same misses again. */
 export function repeatsMiss(edge: SketchEdge): boolean {
-  const { kind, record, incoming } = edge.source;
+  const { incoming } = edge.source;
   return (
-    kind === "cache" &&
+    allowsCacheAside(edge.source) &&
     edge.target.role === "store" &&
     isPlain(edge) &&
-    !userSettings(record)["strategy"] &&
     incoming.length > 0 &&
     incoming.every(
       (lookup) =>

@@ -10,6 +10,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
 import { areInDifferentRegions, isBackingKind, isReplication, labelOf, type SketchNode } from "../sketch.ts";
+import { guessStrategy } from "./cache-contents.ts";
 import { guessFromConnections, guessFromName, guessHitRatio, settingsOf } from "./product-guesses.ts";
 import { isAuthorizer } from "./serving-nodes.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
@@ -138,6 +139,7 @@ function resolve(kind: string, settings: Settings): Settings {
 function guessBehavior(node: SketchNode): Settings {
   const { kind, outgoing } = node;
   if (kind === "cdn") return guessHitRatio(node);
+  if (kind === "cache") return guessStrategy(node);
   if (kind === "worker") return guessWorkerSpeed(node);
   if (isAuthorizer(node) && (kind === "service" || kind === "serverless-function")) return { authorizesRequests: true };
   // A web server that queries a database runs application code, so its defaults for static files don't apply.
