@@ -24,11 +24,16 @@ export function sharedName(kind: ComponentKind, name: Tokens): string {
   return words.filter((word) => !isStateless(kind) || !roleWords.has(word)).join(" ");
 }
 
+/** Returns 1 for "L1 cache", or null if the name has no tier. A request passes the tiers one after the other. */
+export function cacheTierOf({ role }: Pick<ComponentKind, "role">, name: Tokens): number | null {
+  const token = role === "cache" ? [...name].find((each) => cacheTier.test(each)) : undefined;
+  return token === undefined ? null : Number(token.slice(1));
+}
+
 /** Returns a key that is the same for components whose types and names make them peers. Null if it can have none. */
 export function peerKey(kind: ComponentKind, name: Tokens): string | null {
   if (isShard(kind, name)) return `shard ${baseName(name)}`;
-  // "L1 cache" and "L2 cache" are tiers, which a request passes one after the other.
-  if (kind.role === "cache" && [...name].some((token) => cacheTier.test(token))) return null;
+  if (cacheTierOf(kind, name) !== null) return null;
   const shared = sharedName(kind, name);
   // "Service A" and "Service B" are placeholders for different services.
   return shared === "service" || baseName(name) === "" ? null : `${kind.id} ${shared}`;

@@ -26,17 +26,21 @@ export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: reado
 
 /** @param allEdges All outgoing edges, including those that this request skips. */
 export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly ResolvedEdge[]): readonly CallGroup[] {
-  const cacheOrders = new Map<string, number>();
-  for (const { cache, operation, order } of edges) {
+  const lookups = new Map<string, ResolvedEdge>();
+  for (const edge of edges) {
+    const { cache, operation } = edge;
     // If a request reads a cache and later writes to it, order the cache by the read.
-    if (cache === null || (operation === "write" && cacheOrders.has(cache.node.id))) continue;
-    cacheOrders.set(cache.node.id, order);
+    if (cache === null || (operation === "write" && lookups.has(cache.node.id))) continue;
+    lookups.set(cache.node.id, edge);
   }
-  const orderOf = (edge: ResolvedEdge): number => {
-    const cacheOrder = edge.of === null || edge.hasExplicitOrder ? undefined : cacheOrders.get(edge.of);
-    // A database that is listed before its cache is still called after it.
-    return cacheOrder !== undefined && edge.order <= cacheOrder ? cacheOrder + 0.5 : edge.order;
+  // A database or tier that is listed before its cache is still called after it. The depth ends a loop of conditions.
+  const orderAt = (edge: ResolvedEdge, depth: number): number => {
+    const lookup = edge.of === null || edge.hasExplicitOrder ? undefined : lookups.get(edge.of);
+    if (lookup === undefined || depth === lookups.size) return edge.order;
+    const cacheOrder = orderAt(lookup, depth + 1);
+    return edge.order <= cacheOrder ? (cacheOrder + Math.floor(cacheOrder) + 1) / 2 : edge.order;
   };
+  const orderOf = (edge: ResolvedEdge): number => orderAt(edge, 0);
   const byOrder = new Map<number, { edges: ResolvedEdge[]; fallbacks: ResolvedEdge[] }>();
   const sorted = [...edges].sort(ascending(orderOf));
   for (const edge of sorted) {

@@ -1,5 +1,6 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { always, conditionFor, dependsOnCacheOutcome, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
@@ -37,9 +38,16 @@ export function withoutCaches(
     const count = sumBy(lookups, (lookup) => meanCalls(lookup, id));
     return meanCalls(edge, id) * Math.max(edge.countsPerLookup ? 0 : 1, count);
   });
-  const defaultCondition = isCacheDown(edge) ? always : edge;
+  const lookupFor = ({ of }: CallCondition): ResolvedEdge | undefined =>
+    siblings.find((other) => other.cache?.node.id === of && (other.operation ?? other.condition) !== "write");
+  // A call takes the place of the failed lookup, so it still depends on an earlier tier.
+  const withoutDown = (condition: CallCondition): CallCondition => {
+    const chain = reachableFrom([condition], (each) => (isCacheDown(each) ? [lookupFor(each) ?? always] : []));
+    return [...chain].find((each) => each.of !== null && !isCacheDown(each)) ?? always;
+  };
+  const defaultCondition = isCacheDown(edge) ? withoutDown(edge) : edge;
   const exceptions = [...edge.exceptions]
-    .map(([id, condition]) => [id, isCacheDown(condition) ? always : condition] as const)
+    .map(([id, condition]) => [id, isCacheDown(condition) ? withoutDown(condition) : condition] as const)
     .filter(([, { of }]) => of !== defaultCondition.of);
   return {
     ...edge,

@@ -1,10 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import { queryStoreKinds } from "#library/families.ts";
+import { cacheTierOf } from "#src/analysis/sets/peer-key.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { hasAny } from "#src/core/component-api/names/tokens.ts";
 import type { JsonValue } from "#src/core/design/document.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
-import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending, definedFields, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import {
   guess,
@@ -64,15 +65,17 @@ export function guessMisses({ node, flows, calls }: Visit): void {
   const holdsCopies = (edge: SketchEdge): boolean => !holdsSeparateData(edge, hasExplicitMiss);
   if (lookups.length === 0 || (readLookups.length === 0 && lookups.some(holdsCopies))) return;
   const saving = readLookups.filter(holdsCopies);
+  const nextTiers = chainTiers(saving);
   const findReadTargets = (): readonly CalledNode[] => reads.map(({ target }) => calleeOf(target));
   for (const edge of reads.length > 0 ? reads : calls.filter(isSync)) {
     if (!isBehindCache(calleeOf(edge.target), targetsOf, findReadTargets)) continue;
-    const cache = saving.findLast((other) => calls.indexOf(other) < calls.indexOf(edge)) ?? saving[0];
+    const nearest = saving.findLast((other) => calls.indexOf(other) < calls.indexOf(edge)) ?? saving[0];
+    const cache = nearest && [...reachableFrom([nearest], (tier) => nextTiers.get(tier) ?? [])].at(-1);
     if (hasExplicitShare(edge)) guess(edge, "condition", "always", "percentage");
     else if (cache === undefined && !hasAny(edge.target.name, separateData))
       guess(edge, "condition", "always", "separate-cache");
     else if (readLookups.length > 0 && guess(edge, "condition", "miss", cacheMissRule)) {
-      const isAmbiguous = cache?.target.role === "cache" && saving.length < readLookups.length;
+      const isAmbiguous = cache?.target.role === "cache" && (saving.length < readLookups.length || cache !== nearest);
       if (isAmbiguous) guess(edge, "of", cache.target.record.id, cacheMissRule);
     }
   }
@@ -80,6 +83,22 @@ export function guessMisses({ node, flows, calls }: Visit): void {
   if (node.listed.size === 0 && !calls.some(isOnMiss) && calls.some(({ target }) => takesQueries(target)))
     for (const edge of readLookups)
       if (hasUserHitRate(edge.target) && edge.target.outgoing.length === 0) guess(edge, "optional", true, "recomputed");
+}
+
+/** Looks up each cache tier only on a miss of the one before it. Returns the lookup that follows each lookup. */
+function chainTiers(lookups: readonly SketchEdge[]): ReadonlyMap<SketchEdge, readonly SketchEdge[]> {
+  const tierOf = ({ target }: SketchEdge): number => cacheTierOf(target, target.name) ?? 0;
+  const tiers = lookups.filter((edge) => tierOf(edge) > 0).sort(ascending(tierOf));
+  const nextTiers = new Map<SketchEdge, readonly SketchEdge[]>();
+  // Two caches of one tier hold different data, or divide the keys.
+  if (unique(tiers.map(tierOf)).length < tiers.length) return nextTiers;
+  for (const [index, edge] of tiers.entries()) {
+    const previous = tiers[index - 1];
+    if (previous === undefined || hasExplicitShare(edge)) continue;
+    if (guess(edge, "condition", "miss", cacheMissRule)) guess(edge, "of", previous.target.record.id, cacheMissRule);
+    if (isOnMiss(edge)) nextTiers.set(previous, [edge]);
+  }
+  return nextTiers;
 }
 
 function isOnMiss({ values }: SketchEdge): boolean {
