@@ -6,9 +6,11 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 
 /**
  * Retargets a call to a pooler, or to a proxy of one database, at the data stores behind it. Rules about data use this,
- * because a proxy doesn't change what is written. Returns any other call as is.
+ * because a proxy doesn't change what is written. A call to an in-line cache is followed by those behind it.
+ * Returns any other call as is.
  */
 export function skipProxies(call: CallFacts): readonly CallFacts[] {
+  if (call.isInLineLookup) return [call, ...originCallsOf(call).flatMap(skipProxies)];
   if (call.to.role !== "router") return [call];
   const hops = reachableFrom([call], ({ to }) => (to.role === "router" ? to.callees : []));
   const ends = [...hops].filter(({ to }) => to.role !== "router" && to.kind !== "monitoring");
@@ -21,8 +23,20 @@ export function skipProxies(call: CallFacts): readonly CallFacts[] {
   });
 }
 
+/** Returns a caller's part of the calls that are drawn behind its in-line cache. */
+function originCallsOf({ from, to, callsPerSecond }: CallFacts): readonly CallFacts[] {
+  const total = sumBy(to.callers, (lookup) => lookup.callsPerSecond);
+  // With write-around, writes don't call the cache.
+  const share = total > 0 ? callsPerSecond / total : 1 / to.callers.length;
+  const calls = to.callees.filter(({ mode }) => mode === "synchronous");
+  return calls.map((call) => ({ ...call, from, callsPerSecond: call.callsPerSecond * share }));
+}
+
 /** Returns the calls to a data store, including those that reach it through proxies. */
 export function clientCallsOf(store: NodeFacts): readonly CallFacts[] {
-  const hops = reachableFrom(store.callers, ({ from }) => (from.role === "router" ? from.callers : []));
-  return [...hops].flatMap(skipProxies).filter(({ to }) => to === store);
+  const before = ({ from }: CallFacts): readonly CallFacts[] =>
+    from.callers.filter(({ isInLineLookup }) => isInLineLookup || from.role === "router");
+  const hops = [...reachableFrom(store.callers, before)];
+  const made = hops.filter(({ from }) => !from.callers.some(({ isInLineLookup }) => isInLineLookup));
+  return made.flatMap(skipProxies).filter(({ to }) => to === store);
 }

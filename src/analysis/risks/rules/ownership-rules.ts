@@ -1,4 +1,5 @@
 import { databaseKinds, kindsWhere, messageBrokerKinds, queryStoreKinds } from "#library/families.ts";
+import { withOriginCalls } from "#src/analysis/compile/link/origin-calls.ts";
 import { entitiesAt } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
@@ -29,15 +30,21 @@ function writingJourneysOf(
   { id, from, to, condition }: CallFacts,
 ): readonly number[] {
   const { resolved, callsOfEdge, model } = compiled;
-  const edge = resolved.outgoing[nodeIndexOf(resolved, from.id)]?.find((candidate) => candidate.edge.id === id);
+  const calls = withOriginCalls(resolved, resolved.outgoing[nodeIndexOf(resolved, from.id)] ?? []);
+  const edge = calls.find((candidate) => candidate.edge.id === id);
   if (edge === undefined || condition === "fallback") return [];
   // A pooler can send a journey to only some of the databases behind it.
   const reaches = (index: number): boolean =>
     edge.target.node.id === to.id ||
     to.visits.some(({ journey, writesPerSecond }) => journey === design.journeys[index] && writesPerSecond > 0);
+  // The callers of an in-line cache share the connections behind it.
+  const isOwn = (index: number): boolean =>
+    edge.source.node.id === from.id || from.visits.some(({ journey }) => journey === design.journeys[index]);
   return (callsOfEdge[edge.index] ?? []).flatMap((call) => {
     const routine = calledRoutine(model, call);
-    return routine?.operation === "write" && reaches(routine.journey) ? [routine.journey] : [];
+    return routine?.operation === "write" && reaches(routine.journey) && isOwn(routine.journey)
+      ? [routine.journey]
+      : [];
   });
 }
 
