@@ -144,7 +144,7 @@ function bypassOf(
   incoming: readonly ResolvedEdge[],
 ): Bypass {
   const { design, outgoing } = resolved;
-  const isInLine = incoming.some(({ origins }) => origins !== undefined);
+  const isInLine = incoming.some((lookup) => lookup.isInLine === true);
   if ((isPassThrough(node) || isInLine) && hasDownstream) return "asks-behind";
   if (isBackedCache(resolved, node) && !incoming.some(({ isAdmissionCheck }) => isAdmissionCheck)) return "misses";
   const isRemoved = ({ target }: ResolvedEdge): boolean => target === node;

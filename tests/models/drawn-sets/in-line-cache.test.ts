@@ -69,6 +69,12 @@ describe.each([
     `${app} -> cache 1, cache 2, postgres`,
     ["cache-1", "cache-2"],
   ],
+  [
+    "a connection for writes",
+    `${app} -> cache -> postgres; api -> postgres: write`,
+    `${app} -> cache, postgres`,
+    ["cache"],
+  ],
   ["shards", `${app} -> cache -> ${shards}`, `${app} -> cache, ${shards}`, ["cache"]],
   [
     "a label",

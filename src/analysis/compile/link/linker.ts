@@ -220,9 +220,10 @@ export function linkDesign(
       isBypassable: (edge) => isBypassable(edge, declaredEdges),
       cacheShares: (edge) => cacheShares(resolved, edge),
       originCalls: (edge, keys) => {
-        if (edge.origins === undefined) return null;
+        if (edge.isInLine !== true) return null;
         const next = requestOverEdge(edge, request, journeyId, keys, loops);
-        return planOriginCalls(edge, loops.restrict(callsAt(edge.target, next), next), planAt(edge.target, next));
+        const cacheEdges = loops.restrict(callsAt(edge.target, next), next);
+        return planOriginCalls(edge, callsAt(node, request), cacheEdges, planAt(edge.target, next));
       },
       isEmptyFallback: (call) =>
         operationOver(call, operation) === "read" &&

@@ -59,10 +59,10 @@ export function isOriginCall({ mode }: ResolvedEdge): boolean {
 }
 
 /**
- * Sets `origins` on each call to a cache-aside cache whose misses are drawn as its own calls, as in
+ * Sets `isInLine` on each call to a cache-aside cache whose misses are drawn as its own calls, as in
  * `api -> cache -> database`. The caller makes those calls, so it can do without the cache. Nothing else decides this.
  */
-export function withInLineOrigins(outgoing: ResolvedDesign["outgoing"]): ResolvedDesign["outgoing"] {
+export function markInLineLookups(outgoing: ResolvedDesign["outgoing"]): ResolvedDesign["outgoing"] {
   const callsOf = ({ index }: ResolvedNode): readonly ResolvedEdge[] => (outgoing[index] ?? []).filter(isOriginCall);
   const isInLine = ({ target }: ResolvedEdge): boolean =>
     target.expectations.cacheAside === true && callsOf(target).some(({ condition }) => condition === "miss");
@@ -72,9 +72,7 @@ export function withInLineOrigins(outgoing: ResolvedDesign["outgoing"]): Resolve
   const lookups = reachableFrom(fromCode.filter(isOriginCall), nextTier);
   // Caches that call each other in a loop have no last tier.
   const isInLoop = (edge: ResolvedEdge): boolean => reachableFrom(nextTier(edge), nextTier).has(edge);
-  const withOrigins = (edge: ResolvedEdge): ResolvedEdge => {
-    if (!lookups.has(edge) || isInLoop(edge)) return edge;
-    return { ...edge, origins: callsOf(edge.target).map(({ target }) => target) };
-  };
-  return outgoing.map((edges) => edges.map(withOrigins));
+  const mark = (edge: ResolvedEdge): ResolvedEdge =>
+    lookups.has(edge) && !isInLoop(edge) ? { ...edge, isInLine: true } : edge;
+  return outgoing.map((edges) => edges.map(mark));
 }

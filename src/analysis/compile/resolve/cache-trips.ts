@@ -32,7 +32,7 @@ export function planLookupTrip(edge: CacheEdge, keys: number, dependents: CallsF
     count === 0
       ? emptyProgram
       : sequenceOf([originCalls?.(outcome, count) ?? emptyProgram, dependents(outcome, count)]);
-  if (edge.origins !== undefined && edge.isAvoided === true) return forKeys("miss", keys);
+  if (edge.isInLine === true && edge.isAvoided === true) return forKeys("miss", keys);
   const hitRatio = cacheEdge.cache.hitRatio ?? 0;
   const then = (missed: number): Program => sequenceOf([forKeys("hit", keys - missed), forKeys("miss", missed)]);
   if (!cacheEdge.optional)

@@ -100,7 +100,7 @@ function isBypassed({ edges, outgoing }: ResolvedDesign, caller: ResolvedNode, c
   const isLookup = (edge: ResolvedEdge): boolean => edge.source === caller && edge.cache === cache;
   if (caller === cache) {
     const lookups = outgoing.flat().filter(({ target }) => target === cache);
-    return lookups.length > 0 && lookups.every(({ origins, isAvoided }) => origins !== undefined && isAvoided === true);
+    return lookups.length > 0 && lookups.every(({ isInLine, isAvoided }) => isInLine === true && isAvoided === true);
   }
   return outgoing[caller.index]?.some(isLookup) === false && edges.some(isLookup);
 }

@@ -315,7 +315,7 @@ function callFacts(facts: LazyDesignFacts, edge: ResolvedEdge): CallFacts {
     callerWaits: callerWaits({ ...edge, mode: metrics?.mode ?? edge.mode }),
     definition: edge.edge,
     cacheId: edge.cache?.node.id ?? null,
-    isInLineLookup: edge.origins !== undefined,
+    isInLineLookup: edge.isInLine === true,
     followsRoutes: edge.callIndex !== undefined || followsRoutes(edge),
     isSet: (setting) => hasOwnSetting(edge.edge, setting),
     hasCircuitBreaker: edge.circuitBreaker !== null,
