@@ -45,6 +45,7 @@ describe.each([
     `${twoApps}; api -> cache -> postgres; backoffice -> cache`,
     `${twoApps}; api -> cache, postgres; backoffice -> cache, postgres`,
   ],
+  ["a blocking caller", "users 2000/s -> lambda -> cache -> postgres", "users 2000/s -> lambda -> cache, postgres"],
   ["a worker", `${worker} -> cache -> postgres`, `${worker} -> cache, postgres`],
 ])("an in-line cache with %s", (_, inLineText, besideText) => {
   const inLine = readDesign(inLineText);

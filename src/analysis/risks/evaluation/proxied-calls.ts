@@ -23,6 +23,13 @@ export function skipProxies(call: CallFacts): readonly CallFacts[] {
   });
 }
 
+/** Returns a node's calls, including those that are drawn behind its in-line caches. */
+export function callsMadeBy({ callees }: NodeFacts): readonly CallFacts[] {
+  const withOrigins = (call: CallFacts): readonly CallFacts[] =>
+    call.isInLineLookup ? [call, ...originCallsOf(call).flatMap(withOrigins)] : [call];
+  return callees.flatMap(withOrigins);
+}
+
 /** Returns a caller's part of the calls that are drawn behind its in-line cache. */
 function originCallsOf({ from, to, callsPerSecond }: CallFacts): readonly CallFacts[] {
   const total = sumBy(to.callers, (lookup) => lookup.callsPerSecond);

@@ -19,6 +19,7 @@ import { findById, idsOf, maxBy, minBy, sumBy, unique } from "#src/core/util/col
 import { formatAvailability, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatDowntimeAgainst } from "#src/core/util/precision.ts";
+import { callsMadeBy } from "../evaluation/proxied-calls.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 
@@ -148,7 +149,7 @@ export const noCircuitBreaker: StructuralRule = {
   source: "Nygard 2018, Release It!, ch. 5: timeouts, circuit breaker.",
   check: ({ design, resolved }) => {
     const unprotected = design.nodes
-      .flatMap(({ callees }) => callees.filter(hangsOnFailure))
+      .flatMap((node) => callsMadeBy(node).filter(hangsOnFailure))
       // Skip calls to caches if any connection sets a timeout, because the cache rules then report them.
       .filter(({ to }) => !(cacheAsideKinds.has(to.kind) && design.isSetOnAnyEdge("timeoutMs")));
     const waitedFor = unprotected.filter(({ from }) => requestPathOf(design).has(from));

@@ -13,6 +13,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { callsMadeBy } from "../evaluation/proxied-calls.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
 /**
@@ -34,7 +35,7 @@ export const cascadeRule = nodeRule({
   appliesTo: isBlocking,
   check(node) {
     const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
-    const calls = node.callees
+    const calls = callsMadeBy(node)
       .filter(
         (call) => canExhaustThreads(call) && (hasSyncCallers || slowdownToExhaustion(call) < maxSustainedSlowdown),
       )
