@@ -159,7 +159,7 @@ describe("a cache whose caller runs no application code", () => {
     },
   );
 
-  it("keeps a stated strategy, and is still required", () => {
+  it("keeps a strategy that the user set, and is still required", () => {
     const design = sketchFrom(`${traffic} -> lb -> cache (strategy: cache-aside) -> api`);
     expect(design.nodes.get("cache")?.settings?.["strategy"]).toBe("cache-aside");
     expect(resultOf(design, ["cache"])).toEqual(resultOf(sketchFrom(`${traffic} -> lb -> cache -> api`), ["cache"]));

@@ -36,11 +36,11 @@ export function hasUserHitRate({ record }: SketchNode): boolean {
   return userSettings(record)["hitRatio"] !== undefined;
 }
 
-/** Whether the node is a cache whose strategy is cache-aside, or isn't stated. */
+/** Whether the node is a cache whose strategy is cache-aside, or isn't set. */
 function allowsCacheAside({ kind, record }: SketchNode): boolean {
   if (kind !== "cache") return false;
-  const stated = definedFields({ strategy: userSettings(record)["strategy"] });
-  return catalog.get(kind)?.edges(stated).cacheAside === true;
+  const settings = definedFields({ strategy: userSettings(record)["strategy"] });
+  return catalog.get(kind)?.edges(settings).cacheAside === true;
 }
 
 /** An in-line cache must fetch its own misses if a caller runs no application code. */
