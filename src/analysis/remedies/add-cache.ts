@@ -18,7 +18,7 @@ import {
 } from "./data-access.ts";
 import { readWorkOf } from "./database-remedies.ts";
 import { addCompanion, callsOnlyFor, connect, lastEdgeBetween, updateEdge, withEntities } from "./graph-edits.ts";
-import { entriesOf, nodeIdsOf, subjectOf, titledForShards } from "./peers.ts";
+import { entriesOf, nodeIdsOf, titledForShards, titleSubjectOf } from "./peers.ts";
 import type { Offer } from "./remedy.ts";
 import { isRead, isWrite, journeysOf, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
 
@@ -53,7 +53,7 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
   const strong = readers.filter(({ consistency }) => consistency === "strong");
   const cached = excluding(readers, strong);
   const entries = entriesOf(context, database);
-  const { name } = subjectOf(context.design, nodeIdsOf(entries));
+  const { name } = titleSubjectOf(context.design, nodeIdsOf(entries));
   // A cache for several shards belongs to none of them.
   const owner = (entries.length > 1 ? readEdges[0]?.source : entries[0]) ?? database;
   // Each record of a batch invalidates a key. Query results expire instead, so for those, a batch is one call.

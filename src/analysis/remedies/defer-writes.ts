@@ -15,7 +15,7 @@ import {
 } from "./data-access.ts";
 import { readWorkOf } from "./database-remedies.ts";
 import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
-import { entriesOf, nodeIdsOf, subjectOf, titledForShards } from "./peers.ts";
+import { entriesOf, nodeIdsOf, titledForShards, titleSubjectOf } from "./peers.ts";
 import type { Offer } from "./remedy.ts";
 import {
   type Flow,
@@ -65,7 +65,7 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
   const found = entries.length > 1 ? null : findQueuedWrites(context, database);
   const queued = typeof found === "string" ? null : found;
   if (consumers.length === 0 && queued === null) return typeof found === "string" ? found : null;
-  const { name } = subjectOf(context.design, nodeIdsOf(entries));
+  const { name } = titleSubjectOf(context.design, nodeIdsOf(entries));
   const batched = [...consumers, ...(queued?.edges ?? [])];
   const writesOver = (edges: readonly ResolvedEdge[]): number =>
     sumBy(

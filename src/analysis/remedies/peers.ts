@@ -12,7 +12,7 @@ import { memoize } from "#src/core/util/memoize.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { entryOf } from "./data-access.ts";
 import { scaleEnteredCost, updateNode } from "./graph-edits.ts";
-import type { Remedy, Subject, TitleFor } from "./remedy.ts";
+import type { Remedy, TitleFor, TitleSubject } from "./remedy.ts";
 import { isRead, isWrite, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
 
 /** Shares such as 33%, 33%, and 34% are meant to be equal. */
@@ -75,7 +75,7 @@ export function busiestPeerFactor(context: RemedyContext, node: ResolvedNode): n
   return own > 0 ? Math.max(...members.map((member) => trafficOf(context, member).work)) / own : 1;
 }
 
-export function subjectOf(design: Design, ids: readonly string[]): Subject {
+export function titleSubjectOf(design: Design, ids: readonly string[]): TitleSubject {
   const name = nameMembers(design, catalog, ids);
   return { name, each: ids.length > 1 ? `each of ${name}` : name };
 }
@@ -95,7 +95,7 @@ export function titled(
   titleFor: TitleFor,
 ): Pick<Remedy, "title" | "titleFor" | "members"> {
   const members = nodeIdsOf(nodes);
-  return { title: titleFor(subjectOf(context.design, members)), titleFor, ...(members.length > 1 && { members }) };
+  return { title: titleFor(titleSubjectOf(context.design, members)), titleFor, ...(members.length > 1 && { members }) };
 }
 
 /** Returns the components that stand for a whole database: the router before its drawn shards, or else all of them. */

@@ -42,14 +42,14 @@ export interface RemedyText {
 }
 
 /** The components that a title names. For one component, both fields are its name. */
-export interface Subject {
+export interface TitleSubject {
   /** "the three shards" */
   readonly name: string;
   /** "each of the three shards" */
   readonly each: string;
 }
 
-export type TitleFor = (subject: Subject) => string;
+export type TitleFor = (subject: TitleSubject) => string;
 
 /** A change to a design. It applies to the design that it was found for, at any instance counts. */
 export interface Remedy extends RemedyText {

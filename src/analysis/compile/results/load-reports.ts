@@ -20,7 +20,8 @@ export function loadReports(solved: SolvedDesign): LoadsReport {
       ...required(demands[node.index], "node"),
       ...required(states[node.index], "node"),
       ...definedFields({ assumedMachine: assumedMachineId(node) }),
-      ...(isAutoSized(node.node, node.kind) && { instances: instancesOf(node), autoSized: true as const }),
+      ...(!node.isLabel &&
+        isAutoSized(node.node, node.kind) && { instances: instancesOf(node), autoSized: true as const }),
     })),
   };
 }

@@ -1,5 +1,5 @@
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
-import { namesBySet, subjectOf } from "#src/analysis/remedies/peers.ts";
+import { namesBySet, titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import {
   isGradual,
   membersOf,
@@ -151,7 +151,7 @@ function mergeByName(
   textsOf: (move: PlannedMove) => readonly string[],
 ): readonly string[] {
   const entries = moves.flatMap((move) =>
-    textsOf(move).map((text) => ({ text, move, name: subjectOf(design, membersOf(move)).name })),
+    textsOf(move).map((text) => ({ text, move, name: titleSubjectOf(design, membersOf(move)).name })),
   );
   return [...groupBy(entries, ({ text, name }) => ` ${text}`.replace(` ${name}`, " \n").slice(1))].map(
     ([pattern, group]) => {

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { subjectOf } from "#src/analysis/remedies/peers.ts";
+import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -43,7 +43,7 @@ export function formatSizes(design: Design, sizes: readonly SizeRange[]): readon
   const ids = unique(sizes.map(({ node }) => node));
   const lines = groupBy(ids, (id) => `${peersOf(design, catalog, id)[0]} ${rangesOf(id)}`);
   return [...lines.values()].map((members) => {
-    const { each } = subjectOf(design, members);
+    const { each } = titleSubjectOf(design, members);
     return `${members.length > 1 ? capitalize(each) : each}: ${rangesOf(members[0] ?? "")}`;
   });
 }

@@ -4,7 +4,7 @@ import { instancesOf, maxInstancesOf } from "#src/analysis/compile/resolve/resol
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import { isDatabase, isSelfManaged, isVendorLimit } from "#src/analysis/remedies/data-access.ts";
 import { currentMachineSize } from "#src/analysis/remedies/machine-size.ts";
-import { changedWith, namesBySet, nodeIdsOf, subjectOf } from "#src/analysis/remedies/peers.ts";
+import { changedWith, namesBySet, nodeIdsOf, titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import { hasSetCapacity, rateLimitOf } from "#src/analysis/remedies/raise-limits.ts";
 import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
@@ -47,7 +47,7 @@ export function firstChecks(given: Design, today: Trial, end: Trial, load: numbe
     // The first member stands for its set.
     const members = nodeIdsOf(changedWith(context, after));
     if (members[0] !== node.id) return [];
-    return { after, members, name: subjectOf(given, members).name, pronoun: members.length > 1 ? "Each" : "It" };
+    return { after, members, name: titleSubjectOf(given, members).name, pronoun: members.length > 1 ? "Each" : "It" };
   });
   const large = assumed
     .filter(({ after }) => maxInstancesOf(after) >= manyInstances[isDatabase(after) ? "database" : "stateless"])
@@ -113,7 +113,7 @@ export function dataSizeAssumptions({ remedy, need }: AppliedRemedy, today: Tria
   const addsServers = (remedy.type === "shards" && remedy.subject === undefined) || remedy.type === "scale-out";
   if (need?.resource !== "storage" && !(addsServers && isSizedByData(data, today, end))) return [];
   return [
-    `Data size drives the change to ${subjectOf(end.design, membersOf(remedy)).name}, and that size is a guess: ${describeSize(data, end)}.`,
+    `Data size drives the change to ${titleSubjectOf(end.design, membersOf(remedy)).name}, and that size is a guess: ${describeSize(data, end)}.`,
     'Measure the data first. Then set Current data size, or Record size and Retention, and plan again. In text, write "200 GB of data", or "2 kB items, 90 days retention".',
   ];
 }

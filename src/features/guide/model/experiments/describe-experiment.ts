@@ -1,4 +1,4 @@
-import { subjectOf } from "#src/analysis/remedies/peers.ts";
+import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import type { OptimizationExperiment, SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -20,7 +20,7 @@ export function formatExperimentName(
   design: Design,
   { optimization, node, members = [node] }: OptimizationExperiment,
 ): string {
-  return capitalize(`${optimizations[optimization].title} ${subjectOf(design, members).name}`);
+  return capitalize(`${optimizations[optimization].title} ${titleSubjectOf(design, members).name}`);
 }
 
 export function formatExperimentHeadline(design: Design, experiment: OptimizationExperiment): string {
