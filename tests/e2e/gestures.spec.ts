@@ -69,17 +69,17 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
     await page.keyboard.type("Copy");
     await page.keyboard.press("Enter");
     await expect(componentNode(page, "Copy")).toBeFocused();
-    expect(await positionOf(page, "Service")).toEqual(service);
+    expect(await positionOf(page, "Service 1")).toEqual(service);
     await expect(connections(page)).toHaveCount(1);
     await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
   });
 
   await test.step("the wheel pans, and zooms with Ctrl or by preference", async () => {
     const zoom = page.getByRole("toolbar", { name: "View" });
-    const service = await positionOf(page, "Service");
-    await componentNode(page, "Service").hover();
+    const service = await positionOf(page, "Service 1");
+    await componentNode(page, "Service 1").hover();
     await page.mouse.wheel(0, 100);
-    await expect.poll(() => positionOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
+    await expect.poll(() => positionOf(page, "Service 1")).toEqual({ x: service.x, y: service.y - 100 });
     await expect(zoom).toHaveText("100%");
     await page.keyboard.down("Control");
     await page.mouse.wheel(0, 100);
@@ -107,18 +107,18 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
       await page.keyboard.press(key);
       await expect(zoom).toHaveText(percent);
       for (const steps of [1, 3]) {
-        const { x, y } = await positionOf(page, "Service");
-        await drag(page, componentNode(page, "Service"), { by: { x: -80, y: 60 }, steps });
-        await expect.poll(() => isNear(page, "Service", { x: x - 80, y: y + 60 })).toBe(true);
+        const { x, y } = await positionOf(page, "Service 1");
+        await drag(page, componentNode(page, "Service 1"), { by: { x: -80, y: 60 }, steps });
+        await expect.poll(() => isNear(page, "Service 1", { x: x - 80, y: y + 60 })).toBe(true);
         await page.keyboard.press("Control+z");
-        await expect.poll(() => isNear(page, "Service", { x, y })).toBe(true);
+        await expect.poll(() => isNear(page, "Service 1", { x, y })).toBe(true);
       }
     }
 
     await page.keyboard.press("Control+a");
-    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
-    await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
-    await expect.poll(() => isNear(page, "Service", { x: service.x, y: service.y + 90 })).toBe(true);
+    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service 1")];
+    await drag(page, componentNode(page, "Service 1"), { by: { x: 0, y: 90 }, steps: 1 });
+    await expect.poll(() => isNear(page, "Service 1", { x: service.x, y: service.y + 90 })).toBe(true);
     expect(await isNear(page, "Client", { x: client.x, y: client.y + 90 })).toBe(true);
     await page.keyboard.press("Control+z");
     await expect.poll(() => isNear(page, "Client", client)).toBe(true);
@@ -128,12 +128,12 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
     await page.mouse.move(service.x + 100, service.y + 40);
     await page.mouse.down();
     await page.mouse.move(service.x + 20, service.y + 140, { steps: 4 });
-    await expect.poll(() => isNear(page, "Service", { x: service.x - 80, y: service.y + 100 })).toBe(true);
+    await expect.poll(() => isNear(page, "Service 1", { x: service.x - 80, y: service.y + 100 })).toBe(true);
     await page.keyboard.press("Escape");
-    await expect.poll(() => isNear(page, "Service", service)).toBe(true);
+    await expect.poll(() => isNear(page, "Service 1", service)).toBe(true);
     await page.mouse.move(service.x - 20, service.y + 180, { steps: 4 });
     await page.mouse.up();
-    expect(await isNear(page, "Service", service)).toBe(true);
+    expect(await isNear(page, "Service 1", service)).toBe(true);
     expect(await isNear(page, "Client", client)).toBe(true);
     expect(await undo.getAttribute("aria-label")).toBe(lastStep);
   });

@@ -24,7 +24,7 @@ test("components from the palette can be placed by click or by drag, and then se
     await page.mouse.click(460, 440);
     await expect(entry).toHaveAttribute("aria-pressed", "false");
     await expect(preview).toHaveCount(0);
-    for (const name of ["Queue", "Queue 2", "Queue 3"]) await expect(componentNode(page, name)).toBeVisible();
+    for (const name of ["Queue 1", "Queue 2", "Queue 3"]) await expect(componentNode(page, name)).toBeVisible();
   });
 
   await clearDesign(page);

@@ -98,7 +98,8 @@ export function numberDuplicateNames(before: Design, copied: Design): Design {
     const { id, name, parent } = node;
     const isInDuplicatedContainer = parent !== undefined && !before.nodes.has(parent);
     if (before.nodes.has(id) || isInDuplicatedContainer || name === undefined || !names.has(name)) continue;
-    const baseName = name.replace(/ \d+$/, "");
+    // The number in "Route 53" isn't a count.
+    const baseName = name === node.product ? name : name.replace(/ \d+$/, "");
     let number = 2;
     while (names.has(`${baseName} ${number}`)) number += 1;
     const next = `${baseName} ${number}`;
@@ -107,6 +108,14 @@ export function numberDuplicateNames(before: Design, copied: Design): Design {
     nodes.set(id, { ...node, name: next });
   }
   return { ...copied, nodes };
+}
+
+/** Returns the default name of a new node: the title, or its first free number once other nodes are named after it. */
+export function nextNodeName(design: Design, title: string): string {
+  const names = namesIn(design.nodes);
+  const isNumbered = [...names].some((name) => name !== title && name?.replace(/ \d+$/, "") === title);
+  if (!isNumbered || names.has(title)) return unusedName(title, names);
+  return names.has(`${title} 1`) ? unusedName(title, names.add(title)) : `${title} 1`;
 }
 
 /** Returns the title, with a number appended if a node already has that name. */

@@ -24,7 +24,7 @@ export const interviewDesigns: readonly InterviewDesign[] = [
       "booking api ~> kafka -> mail worker x8 -> ses",
     ],
     calls: parseCalls(
-      "Client > CDN, API gateway; API gateway > Service, Service; Service > Search index; Service 2 > Cache, Payment provider, Relational database, Queue; Relational database > Read replica; Queue > Worker; Worker > Notification provider",
+      "Client > CDN, API gateway; API gateway > Service, Service; Service 1 > Search index; Service 2 > Cache, Payment provider, Relational database, Queue; Relational database > Read replica; Queue > Worker; Worker > Notification provider",
     ),
   },
   {

@@ -4,6 +4,7 @@ import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Position } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { numberingOriginals } from "#src/editor/session/number-originals.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
@@ -83,7 +84,7 @@ export function planInsertion(
     command: (current) =>
       "existingId" in choice
         ? insertInEdge(current, { ...args, node: node.id })
-        : addBetween(current, { ...args, node }),
+        : numberingOriginals(addBetween)(current, { ...args, node }),
   };
 }
 

@@ -11,6 +11,7 @@ import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { boxAround, centerOf, offsetBetween, topLeftOf, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { recordName } from "#src/core/design/names.ts";
+import { numberingOriginals } from "#src/editor/session/number-originals.ts";
 import {
   addConnectedNode,
   createNode,
@@ -63,7 +64,7 @@ function createNodeAt(tools: CanvasTools, nodeSpec: ComponentChoice, box: Box): 
 
 function addAndRename(tools: CanvasTools, label: string, node: DesignNode): void {
   const { session } = tools;
-  if (!session.runOrNotify(label, addNodeAndAdopt, { node, kinds: kindDirectory })) return;
+  if (!session.runOrNotify(label, numberingOriginals(addNodeAndAdopt), { node, kinds: kindDirectory })) return;
   releaseTool(tools);
   session.select([node.id], []);
   startEditing(tools, node.id);
@@ -121,7 +122,8 @@ export function placeConnectedNode(
   if (node === null) return;
   const design = session.getDiagram();
   const label = `Add ${recordName(node)} after ${nameOf(design, from)}`;
-  if (!session.runOrNotify(label, inSelectedJourney(session, addConnectedNode), { node, source: from })) return;
+  const command = inSelectedJourney(session, numberingOriginals(addConnectedNode));
+  if (!session.runOrNotify(label, command, { node, source: from })) return;
   offerToUseNewEdge(session, design);
   session.select([node.id], []);
   const box = boundsOfItems(tools, [node.id]);

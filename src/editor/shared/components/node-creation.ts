@@ -9,7 +9,7 @@ import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from "#src/core/design/document.ts";
 import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { uniqueNodeName } from "#src/core/design/names.ts";
+import { nextNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -72,7 +72,7 @@ export function createNode(
   return {
     id,
     kind: component.kind,
-    name: uniqueNodeName(design, componentTitle(component)),
+    name: nextNodeName(design, componentTitle(component)),
     ...definedFields({ product }),
     ...(parent === null ? {} : { parent }),
     position: roundPoint(position),
@@ -86,7 +86,7 @@ export function createNode(
 
 /** Returns an unused default name based on the node's component type. */
 export function defaultNodeName(design: Design, id: string): string {
-  return uniqueNodeName(design, componentTitle({ kind: design.nodes.get(id)?.kind ?? "" }));
+  return nextNodeName(design, componentTitle({ kind: design.nodes.get(id)?.kind ?? "" }));
 }
 
 /** True if the node still has its default name: the type's title, with an optional number. */
