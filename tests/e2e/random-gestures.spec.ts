@@ -63,12 +63,14 @@ function expectOnlyIntent(beforeText: string, afterText: string, tabs: Tabs, int
   const before = stored.readStored(beforeText);
   const after = stored.readStored(afterText);
   const scope = withContents(stored.diagramIn(before, tabs), intent);
+  // As in a move, a frame takes along what it surrounds.
+  const originals = withContents(stored.diagramIn(before, tabs), { effect: "move", chosen: intent.duplicated ?? [] });
   for (const isView of [tabs.isView, !tabs.isView]) {
     const old = stored.diagramIn(before, { ...tabs, isView });
     const current = stored.diagramIn(after, { ...tabs, isView });
     const name = isView ? "the view" : "the main diagram";
     const contents = withContents(old, { effect: "nothing", chosen: [...scope] });
-    const allowed = { ...intent, scope: contents, isOpen: isView === tabs.isView };
+    const allowed = { ...intent, scope: contents, originals, isOpen: isView === tabs.isView };
     expect(findSideEffects(old, current, allowed), `side effects in ${name}`).toEqual([]);
     // A copy is as tight as its original. A card has one size in every diagram, but only the open one grows around it.
     const tight = [...current.containers].filter(
@@ -113,7 +115,7 @@ for (const seed of range(bySize({ small: 3, full: 50 })).map((index) => index + 
       const items = await readScreen(page);
       const area = expandBox(await boxOf(page.locator(".react-flow")), -90);
       const intent = await gestures[name]?.({ page, random, diagram, items, area, clipboard });
-      if (intent?.effect === "add" || intent?.effect === "reverse")
+      if (["add", "connect", "reverse"].includes(intent?.effect ?? ""))
         await expect.poll(() => savedText(page)).not.toBe(before);
       const after = await savedText(page);
       if (!intent || intent.effect === "nothing") expect(after).toBe(before);

@@ -6,7 +6,7 @@ import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { assignContainers, growAncestors } from "#src/core/design/commands/update-containment.ts";
-import type { Annotation, Design, Position } from "#src/core/design/document.ts";
+import type { Annotation, Command, Design, Position } from "#src/core/design/document.ts";
 import { tableNames } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
@@ -43,7 +43,9 @@ import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { formatTextError, planText } from "#src/io/text-syntax/plan-text.ts";
 import { upsertWithWording } from "#src/io/with-wording.ts";
 import { describeItems, describeRemoval } from "./describe-items.ts";
+import { joiningSets } from "./duplicate/join-sets.ts";
 import type { EditController } from "./edit-controller.ts";
+import { numberingOriginals } from "./number-originals.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
 
 interface ClipboardOptions
@@ -225,13 +227,16 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const ids = itemsToCopy();
       const fragment = copyFragment(diagram, ids);
       const label = `Duplicate ${describeItems(diagram, [...selectedNodes])}`;
+      const finishing = <Args>(command: Command<Args>): Command<Args> =>
+        joiningSets(numberingOriginals(command), fragment);
       if (move === undefined) {
         const offset = copyOffset(fragment, pasteOffset);
-        if (runOrNotify(label, duplicateItems, { ids, newId, offset, kinds })) selectNew(diagram);
+        if (runOrNotify(label, finishing(duplicateItems), { ids, newId, offset, kinds })) selectNew(diagram);
         return;
       }
       const { middle } = positionFragment(fragment, kinds);
-      insertFragment(label, fragment, { center: middle, container: move.container }, move.by, duplicateFragment);
+      const target = { center: middle, container: move.container };
+      insertFragment(label, fragment, target, move.by, finishing(duplicateFragment));
     },
     removeSelection: () => removeUnlocked([...current().selectedNodes]),
     removeCutItems,

@@ -4,6 +4,7 @@ import { type Box, centerOf, containsBox, containsPoint, expandBox } from "#src/
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { anchorChainOf, canvasItem, canvasItems } from "#src/core/design/queries.ts";
 import { excluding, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Intent } from "./gestures.ts";
 import type { Diagram } from "./stored-diagrams.ts";
@@ -11,6 +12,8 @@ import type { Diagram } from "./stored-diagrams.ts";
 interface Allowed extends Pick<Intent, "effect" | "isAimed"> {
   /** The chosen items and their contents. */
   readonly scope: ReadonlySet<string>;
+  /** The duplicated items and their contents. */
+  readonly originals: ReadonlySet<string>;
   /** False for another diagram of the model that the gesture edited. */
   readonly isOpen: boolean;
 }
@@ -49,7 +52,8 @@ export function findSideEffects(before: Diagram, after: Diagram, allowed: Allowe
 const rateOf = ({ journeys }: Design, id: string) =>
   sumBy([...journeys.values()], ({ source, ratePerSecond = 0 }) => (source === id ? ratePerSecond : 0));
 
-function findItemChanges(before: Diagram, after: Diagram, { effect, isAimed, scope, isOpen }: Allowed): string[] {
+function findItemChanges(before: Diagram, after: Diagram, allowed: Allowed): string[] {
+  const { effect, isAimed, scope, originals, isOpen } = allowed;
   // A diagram that isn't open places the components that are new to a container, and makes space for them.
   const isRegrouped = [...after.model.nodes.values()].some(
     ({ id, parent }) => !before.model.nodes.has(id) || before.model.nodes.get(id)?.parent !== parent,
@@ -65,7 +69,8 @@ function findItemChanges(before: Diagram, after: Diagram, { effect, isAimed, sco
     // A view of a container loses what leaves that container.
     const hasLeftView = !isOpen && after.model.nodes.has(id);
     if (item === undefined) return (canChange && effect === "delete") || hasLeftView ? [] : `${id} is gone`;
-    if (!sameJson(userFields(old), userFields(item, old))) return `${id} has other fields`;
+    const expected = "kind" in old && originals.has(id) ? withFirstNumber(before, after, old) : old;
+    if (!sameJson(userFields(expected), userFields(item, old))) return `${id} has other fields`;
     const isRetyped = "kind" in old && "kind" in item && old.kind !== item.kind && old.kind !== "undecided";
     if (isRetyped && effect === "reverse") return `${id} has another type`;
     const oldBox = before.boxes.get(id);
@@ -80,7 +85,16 @@ function findItemChanges(before: Diagram, after: Diagram, { effect, isAimed, sco
   });
 }
 
-function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope }: Allowed): string[] {
+/** Allows "Cache" to become "Cache 1" if its copy is numbered. */
+function withFirstNumber(before: Diagram, after: Diagram, old: DesignNode): DesignNode {
+  const name = `${old.name} 1`;
+  const added = [...after.model.nodes.values()].filter(({ id }) => !before.model.nodes.has(id));
+  const hasNumberedCopy = added.some((copy) => copy.kind === old.kind && copy.name?.startsWith(`${old.name} `));
+  const canRename = hasNumberedCopy && before.hasDefaultName(old) && old.locked !== true;
+  return canRename && after.model.nodes.get(old.id)?.name === name ? { ...old, name } : old;
+}
+
+function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope, originals }: Allowed): string[] {
   // A setting can refer to a cache, or list journeys, that the gesture added or deleted.
   const idsIn = ({ model }: Diagram) => [...model.nodes.keys(), ...model.journeys.keys()];
   const passing = new Set([...excluding(idsIn(before), idsIn(after)), ...excluding(idsIn(after), idsIn(before))]);
@@ -100,8 +114,34 @@ function findConnectionChanges(before: Diagram, after: Diagram, { effect, scope 
     if (((effect === "reconnect" || effect === "reverse") && scope.has(id)) || split.includes(edge)) return [];
     return sameJson(lastingFields(old), lastingFields(edge)) ? [] : `${id} has other fields`;
   });
+  if (effect === "add") return [...faults, ...findForeignConnections(before, after, originals)];
   const addedCount = after.model.edges.size - before.model.edges.size;
-  return effect === "add" || addedCount <= split.length ? faults : [...faults, "a connection was added"];
+  return addedCount <= (effect === "connect" ? 1 : split.length) ? faults : [...faults, "a connection was added"];
+}
+
+/** Lists the new connections to existing components, except those that a copy takes along into its original's set. */
+function findForeignConnections(before: Diagram, after: Diagram, originals: ReadonlySet<string>): string[] {
+  const isNew = (id: string): boolean => !before.model.nodes.has(id);
+  const added = [...after.model.edges.values()].filter(({ id }) => !before.model.edges.has(id));
+  const crossing = added.filter(({ source, target }) => !isNew(source) || !isNew(target));
+  const isPeer = (copy: string): boolean => after.peersOf(copy).some((id) => originals.has(id));
+  // The user's percentages can leave a copy no share.
+  const hasNoShare = (copy: string): boolean =>
+    crossing.some(({ target, settings }) => target === copy && settings?.["calls"] === 0);
+  const members = [...after.model.nodes.keys()].filter((id) => isNew(id) && (isPeer(id) || hasNoShare(id)));
+  const callers = reachableFrom(members, (id) => added.flatMap(({ source, target }) => (source === id ? target : [])));
+  const standsFor = (id: string, oldId: string): boolean => {
+    if (!isNew(id)) return id === oldId && !originals.has(id);
+    return originals.has(oldId) && before.model.nodes.get(oldId)?.kind === after.model.nodes.get(id)?.kind;
+  };
+  const isCopy = (edge: DesignEdge): boolean =>
+    [...before.model.edges.values()].some(
+      (old) => standsFor(edge.source, old.source) && standsFor(edge.target, old.target),
+    );
+  return crossing.flatMap((edge) => {
+    const hasJoined = isNew(edge.source) ? callers.has(edge.source) : members.includes(edge.target);
+    return hasJoined && isCopy(edge) ? [] : `${edge.id} was added`;
+  });
 }
 
 /**

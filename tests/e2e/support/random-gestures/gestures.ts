@@ -29,9 +29,11 @@ export interface Stage {
 
 /** The change that a gesture can make to the design. */
 export interface Intent {
-  readonly effect: "nothing" | "move" | "add" | "reconnect" | "reverse" | "delete";
+  readonly effect: "nothing" | "move" | "connect" | "add" | "reconnect" | "reverse" | "delete";
   /** The items that the user chose. */
   readonly chosen: readonly string[];
+  /** The items that the user duplicated. They stay in place, unlike the chosen ones. */
+  readonly duplicated?: readonly string[];
   /** True for a drag or a resize. Only then can a container take in an item, and must one grow around its items. */
   readonly isAimed?: boolean;
 }
@@ -109,8 +111,8 @@ const drag: Gesture = async (stage) => {
   if (!item || !from) return null;
   const isCopy = random.below(5) === 0 && stage.diagram.shown.annotations.get(item.id)?.type !== "frame";
   await dragTo(page, near(stage, from, 160), isCopy ? "Alt" : undefined);
-  if (isCopy) return { effect: "add", chosen: [] };
-  return { effect: "move", chosen: item.isSelected ? selectedIds(items) : [item.id], isAimed: true };
+  const chosen = item.isSelected ? selectedIds(items) : [item.id];
+  return isCopy ? { effect: "add", chosen: [], duplicated: chosen } : { effect: "move", chosen, isAimed: true };
 };
 
 /** Drags one of the matching handles of the selected item. */
@@ -139,7 +141,7 @@ const connect: Gesture = async (stage) => {
   if (!source || !target || overlaps(expandBox(source.box, 30), target.box)) return null;
   if ((await clickItem(stage, source)) === null) return null;
   const handles = `[data-id="${source.id}"] button[data-side]`;
-  return (await dragHandle(stage, handles, () => centerOf(target.box))) ? { effect: "add", chosen: [] } : null;
+  return (await dragHandle(stage, handles, () => centerOf(target.box))) ? { effect: "connect", chosen: [] } : null;
 };
 
 const reconnect: Gesture = async (stage) => {
@@ -162,7 +164,8 @@ function shortcut(keys: readonly string[], effect: Intent["effect"], minCount = 
   return async (stage) => {
     if (selectedIds(boxesOf(stage)).length < minCount) return null;
     await stage.page.keyboard.press(pick(stage.random, keys) ?? "");
-    return { effect, chosen: effect === "add" ? [] : selectedIds(stage.items) };
+    const chosen = selectedIds(stage.items);
+    return effect === "add" ? { effect, chosen: [], duplicated: chosen } : { effect, chosen };
   };
 }
 

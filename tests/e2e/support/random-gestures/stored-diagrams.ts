@@ -1,11 +1,13 @@
 // The test bundles this file, because Playwright can't load the catalog.
-import { kindDirectory as kinds } from "#library/catalog.ts";
+import { catalog, kindDirectory as kinds, kindTitle } from "#library/catalog.ts";
 import { createView } from "#src/analysis/appearance/views/create-view.ts";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
-import { put } from "#src/core/design/commands/command-result.ts";
+import { peersOf } from "#src/analysis/sets/equal-members.ts";
+import { omit, put } from "#src/core/design/commands/command-result.ts";
 import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -14,7 +16,7 @@ import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type BoxesById, expandBox } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { idsOf, mapValues } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Result } from "#src/core/util/result.ts";
 
@@ -32,6 +34,10 @@ export interface Diagram {
   readonly containers: ReadonlySet<string>;
   /** True for a view that has no stored position for a member, because another diagram added or regrouped it. */
   readonly hasUnplacedItems: boolean;
+  /** Returns the members of a component's set, as its connections show it. */
+  readonly peersOf: (id: string) => readonly string[];
+  /** Whether a component has the name of its type or product. */
+  readonly hasDefaultName: (node: DesignNode) => boolean;
 }
 
 function unwrap<Value>(result: Result<Value, unknown>): Value {
@@ -49,7 +55,16 @@ export function diagramIn(stored: Design, { isView, isProposal }: Tabs): Diagram
   const isPlaced = ({ id, parent }: DesignNode) => view.nodes?.some((node) => node.id === id && node.parent === parent);
   const hasUnplacedItems = isView && ![...shown.nodes.values()].every(isPlaced);
   const containers = new Set(idsOf([...model.nodes.values()].filter(({ kind }) => kinds.isContainer(kind))));
-  return { model, shown, boxes: itemBoxesOf(shown, kinds.isContainer), containers, hasUnplacedItems };
+  const unrouted = { ...model, journeys: mapValues(model.journeys, (journey) => omit(journey, "route")) };
+  return {
+    model,
+    shown,
+    boxes: itemBoxesOf(shown, kinds.isContainer),
+    containers,
+    hasUnplacedItems,
+    peersOf: (id) => peersOf(inferTraffic(unrouted), catalog, id),
+    hasDefaultName: ({ kind, name, product }) => name === kindTitle(kind) || name === product,
+  };
 }
 
 /**
