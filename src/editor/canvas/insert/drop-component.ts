@@ -40,10 +40,10 @@ export function clearDropPreview({ canvas }: CanvasTools): void {
 }
 
 function findDatabaseDrop(tools: CanvasTools, kind: string, point: Position): CanvasState["databaseDrop"] {
-  const { nodes } = tools.session.getDiagram();
+  const design = tools.session.getDesign();
   const pixel = { ...point, width: 1, height: 1 };
   for (const [id, box] of tools.canvas.getState().boxes) {
-    const addition = overlaps(box, pixel) ? databaseAddition(nodes.get(id), kind) : null;
+    const addition = overlaps(box, pixel) ? databaseAddition(design, id, kind) : null;
     if (addition !== null) return { id, label: addition.label };
   }
   return null;

@@ -138,11 +138,11 @@ function CardButton({ id, variant, tabAfter = id, shortcut, onClick, children }:
 
 /** Outlines the databases that accept the component being placed, and labels the one under the pointer. */
 export function DatabaseTargets({ kind }: { readonly kind: string }): JSX.Element {
-  const nodes = useSession(({ design }) => design.nodes);
+  const design = useSession((state) => state.design);
   const boxes = useCanvas((state) => state.boxes);
   const drop = useCanvas((state) => state.databaseDrop);
   const unitsPerPixel = useCanvas((state) => state.unitsPerPixel);
-  const targets = [...boxes].filter(([id]) => databaseAddition(nodes.get(id), kind) !== null);
+  const targets = [...boxes].filter(([id]) => databaseAddition(design, id, kind) !== null);
   return (
     <CanvasPortal>
       {targets.map(([id, box]) => (

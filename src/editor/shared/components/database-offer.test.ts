@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
+import { put } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { required } from "#src/core/util/required.ts";
@@ -42,11 +43,10 @@ function edit<Args>(design: Design, command: Command<Args>, args: Args): Design 
 
 test.each([
   ["", "users"],
-  ["orders>new", "orders"],
   ["new>orders", "orders"],
   ["api>orders api>new", "orders"],
   ["api>orders api>users api>new", "users"],
-  ["api>users api>new orders>new", "orders"],
+  ["api>users api>new new>orders", "orders"],
 ])("with the calls '%s', offers %s", (calls, database) => {
   expect(offerIn(designWith(calls, {}))?.label).toBe(`Make this a shard of ${database}`);
 });
@@ -54,22 +54,30 @@ test.each([
 test.each<readonly [string, string, Partial<DesignNode>]>([
   ["its caller has no database", "api>new", {}],
   ["a shard router calls it", "router>orders router>new", {}],
-  ["it calls another component", "orders>new new>cache", {}],
-  ["it's connected to two databases", "orders>new users>new", {}],
-  ["it has its own settings", "orders>new", { settings: { instances: 4 } }],
-  ["it's a standby", "orders>new", { kind: "read-replica", name: "Standby" }],
+  ["it's behind its database", "api>orders orders>new", {}],
+  ["it replicates a database", "api>orders orders>new", { kind: "read-replica" }],
+  ["its replication is drawn backward", "api>orders new>orders", { kind: "read-replica" }],
+  ["it calls another component", "new>orders new>cache", {}],
+  ["it's connected to two databases", "new>orders users>new", {}],
+  ["it has its own settings", "", { settings: { instances: 4 } }],
+  ["it's a standby", "", { kind: "read-replica", settings: { failoverOnly: true } }],
   ["it has another type", "orders>new", { kind: "cache" }],
 ])("offers nothing if %s", (_, calls, added) => {
   expect(offerIn(designWith(calls, added))).toBeNull();
 });
 
-test.each(["api>orders api>new", "api>orders orders>new", "api>orders new>orders", "api>new new>orders"])(
-  "accepting with the calls '%s' equals a drop onto the database",
-  (calls) => {
-    for (const kind of ["shard", "read-replica"]) {
-      const design = designWith(calls, { kind });
-      const accepted = edit(design, mergeIntoDatabase, required(offerIn(design) ?? undefined, "offer"));
-      expect(accepted).toEqual(edit(designWith("api>orders"), applyAddition, { id: "orders", kind }));
-    }
-  },
-);
+test("offers nothing once a second shard is drawn", () => {
+  const design = designWith("api>orders", {});
+  expect(offerIn({ ...design, nodes: put(design.nodes, { id: "other", kind: "shard" }) })).toBeNull();
+});
+
+test.each([
+  ["shard", "api>orders api>new"],
+  ["read-replica", "api>orders api>new"],
+  ["shard", "api>orders new>orders"],
+  ["shard", "api>new new>orders"],
+])("accepting a %s with the calls '%s' equals a drop onto the database", (kind, calls) => {
+  const design = designWith(calls, { kind });
+  const accepted = edit(design, mergeIntoDatabase, required(offerIn(design) ?? undefined, "offer"));
+  expect(accepted).toEqual(edit(designWith("api>orders"), applyAddition, { id: "orders", kind }));
+});

@@ -1,4 +1,7 @@
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { findSets } from "#src/analysis/sets/find-sets.ts";
+import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
+import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
@@ -18,10 +21,10 @@ export interface DatabaseOffer {
   readonly database: DesignNode;
 }
 
-/** Returns null if no database fits, or if the component has a purpose that a setting can't express. */
+/** Returns null if no database fits, if the diagram works as it is, or if a setting can't express the component. */
 export function findDatabaseOffer(design: Design, node: DesignNode): DatabaseOffer | null {
   const addition = additions.get(node.kind);
-  if (addition === undefined) return null;
+  if (addition === undefined || isPartOfDrawnSet(design, node)) return null;
   const isConfigured = hasKeys(userSettings(node)) || node.settings?.["failoverOnly"] === true;
   const database = chooseDatabase(design, node);
   if (database === undefined || isConfigured || isLocked(design, node.id)) return null;
@@ -34,9 +37,16 @@ export function findDatabaseOffer(design: Design, node: DesignNode): DatabaseOff
   return { label: `Make this a ${addition.noun} of ${recordName(database)}`, node, database };
 }
 
+/** Several boxes of the type mean that the user is drawing a set, even before they're connected. */
+function isPartOfDrawnSet(design: Design, { id, kind }: DesignNode): boolean {
+  const hasSibling = [...design.nodes.values()].some((other) => other.kind === kind && other.id !== id);
+  if (hasSibling || findSets(design, catalog).has(id) || primariesOfReplicas(design, catalog).has(id)) return true;
+  return [...findShardLabels(design, catalog).values()].some((shardIds) => shardIds.includes(id));
+}
+
 /** Prefers a connected database, and then the nearest that a caller uses. Without connections, any database fits. */
 function chooseDatabase(design: Design, node: DesignNode): DesignNode | undefined {
-  const databases = [...design.nodes.values()].filter((other) => databaseAddition(other, node.kind) !== null);
+  const databases = [...design.nodes.values()].filter(({ id }) => databaseAddition(design, id, node.kind) !== null);
   const neighbors = connectedNodeIds(design, node.id);
   const siblings = databases.filter(({ id }) => edgesTo(design, id).some(({ source }) => neighbors.has(source)));
   const distanceTo = ({ id }: DesignNode): number =>
