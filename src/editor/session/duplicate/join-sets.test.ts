@@ -136,6 +136,7 @@ it("leaves a replica with its own shard", () => {
 
 it.each([
   ["a lone database", `${app} -> postgres`, "postgresql", 0],
+  ["a server that another caller would call twice", `${balancer} -> web; api -> web: 2 calls`, "web", 0],
   ["a lone service", `${app} -> postgres`, "api", 0],
   [
     "a balancer with its servers",

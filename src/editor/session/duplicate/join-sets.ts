@@ -1,10 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import { storeEdit } from "#src/analysis/appearance/views/store-edit.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import { type Box, drawingOf, wordsOf } from "#src/analysis/sets/drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, isShare, wordsOf } from "#src/analysis/sets/drawing.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
 import { isShard } from "#src/analysis/sets/peer-key.ts";
+import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { type CommandResult, omit } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design, Table } from "#src/core/design/document.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
@@ -46,8 +47,14 @@ function pairWithCopies(
 /** A second database or service is usually a different one, so only these boxes start a set. */
 function startsSet(box: Box): boolean {
   const { kind, incoming } = box;
+  if (!incoming.every(canDivide)) return false;
   if (kind.role === "replica" || isShard(kind, wordsOf(box))) return true;
-  return incoming.some(({ source }) => source.kind.balancesTargets);
+  return incoming.some(({ source }) => source.kind.role === "router" && source.kind.balancesTargets);
+}
+
+/** A caller with a fixed count of calls would make them twice. */
+function canDivide({ edge, source }: Arrow): boolean {
+  return source.kind.role === "router" || isStoreRole(source.kind.role) || isLeftOpen(edge, ["calls"]) || isShare(edge);
 }
 
 /** Sets follow from the shares of connections, which inference doesn't guess at a caller that every route lists. */

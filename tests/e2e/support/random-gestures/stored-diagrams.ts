@@ -7,6 +7,7 @@ import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
+import { productName } from "#src/core/component-api/product-name.ts";
 import { omit, put } from "#src/core/design/commands/command-result.ts";
 import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
@@ -36,7 +37,7 @@ export interface Diagram {
   readonly hasUnplacedItems: boolean;
   /** Returns the members of a component's set, as its connections show it. */
   readonly peersOf: (id: string) => readonly string[];
-  /** Whether a component has the name of its type or product. */
+  /** Whether a component has the name of its type, product, or preset. */
   readonly hasDefaultName: (node: DesignNode) => boolean;
 }
 
@@ -46,6 +47,11 @@ function unwrap<Value>(result: Result<Value, unknown>): Value {
 }
 
 export const readStored = (text: string): Design => unwrap(readDesignFile(text, kinds));
+
+function hasDefaultName({ kind, name, product }: DesignNode): boolean {
+  const presetNames = catalog.get(kind)?.presets.map(({ title }) => productName(title)) ?? [];
+  return [kindTitle(kind), product, ...presetNames].includes(name);
+}
 
 export function diagramIn(stored: Design, { isView, isProposal }: Tabs): Diagram {
   const proposal = required(stored.proposals.get("proposal"), "the proposal");
@@ -63,7 +69,7 @@ export function diagramIn(stored: Design, { isView, isProposal }: Tabs): Diagram
     containers,
     hasUnplacedItems,
     peersOf: (id) => peersOf(inferTraffic(unrouted), catalog, id),
-    hasDefaultName: ({ kind, name, product }) => name === kindTitle(kind) || name === product,
+    hasDefaultName,
   };
 }
 
