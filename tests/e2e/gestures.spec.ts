@@ -144,7 +144,7 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
     await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });
     await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
     const canvasBox = await boxOf(page.locator(".react-flow"));
-    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
+    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service 1")];
     const from = { x: service.x + 100, y: service.y + 60 };
     const to = { x: Math.round(canvasBox.x + canvasBox.width) - 4, y: from.y + 80 };
     await page.mouse.move(from.x, from.y);
@@ -152,7 +152,7 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
     await page.mouse.move(to.x, to.y, { steps: 6 });
     await expect.poll(async () => (await positionOf(page, "Client")).x).toBeLessThan(client.x - 60);
     const draggedPosition = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
-    expect(await isNear(page, "Service", draggedPosition)).toBe(true);
+    expect(await isNear(page, "Service 1", draggedPosition)).toBe(true);
     await page.keyboard.press("Escape");
     await expect(async () => {
       const { x } = await positionOf(page, "Client");
@@ -160,7 +160,7 @@ test("modifier keys change drags and the wheel, and a dragged component stays un
       expect((await positionOf(page, "Client")).x).toBe(x);
     }).toPass();
     await page.mouse.up();
-    const [left, right] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
+    const [left, right] = [await positionOf(page, "Client"), await positionOf(page, "Service 1")];
     expect(Math.abs(right.x - left.x - (service.x - client.x))).toBeLessThanOrEqual(1);
     expect(right.y).toBe(left.y + service.y - client.y);
   });
