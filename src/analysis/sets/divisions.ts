@@ -2,7 +2,7 @@ import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { type Arrow, type Box, isShare, upstreamOf, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, upstreamOf, wordsOf } from "./drawing.ts";
 import type { NodeSet } from "./node-set.ts";
 import { isShard, isStateless, peerKey, sharedName } from "./peer-key.ts";
 
@@ -56,9 +56,9 @@ function balancedKey(call: Arrow): string | null {
 
 /** Any other caller calls each of its targets, unless they have shares or a target group. */
 function sharedKey(call: Arrow): string | null {
-  const { edge, source, target } = call;
+  const { source, target } = call;
   if (source.kind.role === "broker") return null;
-  return groupOf(call) ?? (isShare(edge) ? peerKey(target.kind, wordsOf(target)) : null);
+  return groupOf(call) ?? (call.isShare ? peerKey(target.kind, wordsOf(target)) : null);
 }
 
 /** Returns the databases or caches to which a router sends keys, whatever their names. Null if it routes otherwise. */

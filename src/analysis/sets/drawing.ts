@@ -18,6 +18,8 @@ export interface Arrow {
   readonly edge: DesignEdge;
   readonly source: Box;
   readonly target: Box;
+  /** Whether it gets only a part of its caller's requests, by its own setting or in a journey's route. */
+  readonly isShare: boolean;
 }
 
 /** The components and connections that can carry traffic, in file order. */
@@ -37,7 +39,7 @@ export const drawingOf = memoize((design: Design, catalog: Catalog): Drawing => 
     const source = boxes.get(edge.source);
     const target = boxes.get(edge.target);
     if (source === undefined || target === undefined || edge.drawnOnly === true) continue;
-    const arrow = { edge, source, target };
+    const arrow = { edge, source, target, isShare: isShare(design, edge) };
     arrows.push(arrow);
     source.outgoing.push(arrow);
     target.incoming.push(arrow);
@@ -55,8 +57,13 @@ export function isLeftOpen({ settings = {}, guessed }: DesignEdge, keys: readonl
   return keys.every((key) => (Object.hasOwn(guessed, key) ? guessed[key] !== "label" : !Object.hasOwn(settings, key)));
 }
 
-/** Whether a connection gets only a part of its caller's requests. */
-export function isShare({ settings }: DesignEdge): boolean {
+const sharesInRoutes = memoize((journeys: Design["journeys"]): ReadonlySet<string> => {
+  const listed = [...journeys.values()].flatMap(({ route = [] }) => route.flatMap(({ calls }) => calls));
+  return new Set(listed.flatMap(({ edge, calls = 1 }) => (calls > 0 && calls < 1 ? edge : [])));
+});
+
+export function isShare({ journeys }: Design, { id, settings }: DesignEdge): boolean {
+  if (sharesInRoutes(journeys).has(id)) return true;
   const calls = settings?.["calls"] ?? 1;
   const counts = (typeof calls === "object" ? Object.values(calls) : [calls]).map(Number);
   return counts.some((count) => count > 0) && counts.every((count) => count < 1);

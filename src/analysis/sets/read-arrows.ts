@@ -3,7 +3,7 @@ import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/c
 import { userSettings } from "#src/core/design/guesses.ts";
 import { filterKeys, keyBy, mapValues, sumBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, isShare, upstreamOf } from "./drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, upstreamOf } from "./drawing.ts";
 import { findMisleadingArrows } from "./misleading-arrows.ts";
 import { findShardLabels, leadsToShards, shardsInBox, withLabelSettings } from "./shard-labels.ts";
 
@@ -82,8 +82,8 @@ function isBalancer({ kind, outgoing }: Box): boolean {
 }
 
 /** A shard's replicas get its share of the reads. */
-function shareShardReads({ edge }: Arrow, toReplicas: readonly Arrow[]): readonly DesignEdge[] {
-  if (!isShare(edge) || !toReplicas.every((arrow) => isLeftOpen(arrow.edge, ["calls"]))) return [];
+function shareShardReads({ edge, isShare }: Arrow, toReplicas: readonly Arrow[]): readonly DesignEdge[] {
+  if (!isShare || !toReplicas.every((arrow) => isLeftOpen(arrow.edge, ["calls"]))) return [];
   const share = edge.settings?.["calls"];
   if (typeof share !== "number") return [];
   return toReplicas.map((arrow) => withGuess(arrow.edge, "calls", share / toReplicas.length, "split"));

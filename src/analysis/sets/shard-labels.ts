@@ -2,7 +2,7 @@ import type { Catalog, ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { filterKeys, hasKeys, mapValues, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, isShare, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, wordsOf } from "./drawing.ts";
 import { isShard } from "./peer-key.ts";
 
 /** Marks a shard's setting that comes from the database above it. */
@@ -23,9 +23,9 @@ export const findShardLabels = memoize((design: Design, catalog: Catalog): Reado
   return labels;
 });
 
-export function leadsToShards({ edge, target }: Arrow): boolean {
+export function leadsToShards({ edge, target, isShare }: Arrow): boolean {
   if (shardsAt(target).length === 0) return false;
-  return isLeftOpen(edge, ["mode", "condition"]) && (isLeftOpen(edge, ["calls"]) || isShare(edge));
+  return isLeftOpen(edge, ["mode", "condition"]) && (isLeftOpen(edge, ["calls"]) || isShare);
 }
 
 /** Returns the box if it's a shard, or the stores behind it if it's a shard router. */

@@ -26,17 +26,15 @@ export function measure(text: string, member: string) {
   const { maxThroughputPerSecond, journeys, cost, risks } = analyze(design);
   // A drawn shard and a sharded database are the same subject, and so are drawn and counted replicas.
   const typeOf = (id = ""): string =>
-    (design.nodes.find((node) => node.id === id)?.kind ?? "read-replica").replace("shard", "relational-database");
+    (design.nodes?.find((node) => node.id === id)?.kind ?? "read-replica").replace("shard", "relational-database");
   const notable = risks.filter(({ severity }) => severity !== "low");
   return {
     throughput: maxThroughputPerSecond ?? Number.POSITIVE_INFINITY,
     latency: Math.max(...journeys.map(({ latencyMs }) => latencyMs.p99 ?? Number.POSITIVE_INFINITY)),
     downtime: journeys.reduce((minutes, { availability }) => minutes + (1 - Number(availability)) * 525_600, 0),
-    outage: outageOf(design, member).after.failedPerSecond,
-    cost: cost.monthlyTotal,
-    risks: [
-      ...new Set(notable.map(({ severity, category, nodes }) => `${severity} ${category} ${typeOf(nodes[0])}`)),
-    ].sort(),
+    outage: present(outageOf(design, member).after).failedPerSecond,
+    cost: present(cost.monthlyTotal),
+    risks: [...new Set(notable.map(({ severity, rule, nodes }) => `${severity} ${rule} ${typeOf(nodes[0])}`))].sort(),
   };
 }
 

@@ -4,6 +4,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
+import { present } from "../design-reports.ts";
 import { ownReplicas, replicas, shards } from "./pictures.ts";
 
 const app = "users reads 900/s writes 100/s -> api";
@@ -33,7 +34,7 @@ it.each([
   const failed = sumBy(report.series, ({ journeys }) => sumBy(journeys, ({ failedPerSecond }) => failedPerSecond));
   expectClose(
     failed / seconds,
-    sumBy(solved.journeys, ({ outcome }) => outcome.failedPerSecond),
+    sumBy(solved.journeys, ({ outcome }) => present(outcome).failedPerSecond),
     "failed",
   );
   for (const { id, arrivalsPerSecond } of solved.nodes.filter(({ id }) => id !== target && id !== "users")) {

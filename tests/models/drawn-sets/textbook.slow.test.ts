@@ -3,6 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { analyze, readDesign, whatIf } from "#src/api/api.ts";
 import type { Design } from "#src/api/types.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { present } from "../design-reports.ts";
 import { app, fixedAtTenTimes, ownReplicas, ratesOf, replicas, shards } from "./pictures.ts";
 
 interface Picture {
@@ -132,14 +134,9 @@ const pictures: readonly Picture[] = [
 function failedFraction(design: Design, ids: readonly string[]): number {
   const effects = ids.map((target) => ({ type: "down" as const, target }));
   const { journeys } = analyze({ ...design, scenarios: [{ id: "outage", effects }] }, { scenario: "outage" });
-  const failed = journeys.reduce((sum, { outcome }) => sum + outcome.failedPerSecond, 0);
-  return (
-    failed /
-    journeys.reduce(
-      (sum, { outcome }) => sum + outcome.okPerSecond + outcome.slowPerSecond + outcome.failedPerSecond,
-      0,
-    )
-  );
+  const outcomes = journeys.map(({ outcome }) => present(outcome));
+  const total = sumBy(outcomes, (each) => each.okPerSecond + each.slowPerSecond + each.failedPerSecond);
+  return sumBy(outcomes, ({ failedPerSecond }) => failedPerSecond) / total;
 }
 
 describe.each(pictures)("$name", ({ text, rates, outage: [down, failed], alike = [] }) => {
@@ -158,8 +155,8 @@ describe.each(pictures)("$name", ({ text, rates, outage: [down, failed], alike =
     expect(fixes).not.toEqual([]);
     for (const fixed of fixes) {
       const { nodes } = analyze(fixed, { load: 10, scale: true });
-      expect(nodes.filter(({ offeredUtilization }) => Number(offeredUtilization) >= 1).map(({ id }) => id)).toEqual([]);
-      const settingsOf = (id: string) => fixed.nodes.find((node) => node.id === id)?.settings;
+      expect(nodes.filter(({ demandUtilization }) => demandUtilization >= 1).map(({ id }) => id)).toEqual([]);
+      const settingsOf = (id: string) => fixed.nodes?.find((node) => node.id === id)?.settings;
       for (const ids of alike) expect(ids.map(settingsOf)).toEqual(ids.map(() => settingsOf(ids[0] ?? "")));
     }
   });

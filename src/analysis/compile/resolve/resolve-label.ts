@@ -36,6 +36,7 @@ const labelKindOf = memoize((router: ComponentKind): ComponentKind => {
   return {
     ...(Object.fromEntries(members) as ComponentKind),
     title: "Sharded database",
+    tags: [],
     form: [],
     rules: [],
     deployment: () => null,

@@ -20,8 +20,7 @@ export function loadReports(solved: SolvedDesign): LoadsReport {
       ...required(demands[node.index], "node"),
       ...required(states[node.index], "node"),
       ...definedFields({ assumedMachine: assumedMachineId(node) }),
-      ...(!node.isLabel &&
-        isAutoSized(node.node, node.kind) && { instances: instancesOf(node), autoSized: true as const }),
+      ...(isAutoSized(node.node, node.kind) && { instances: instancesOf(node), autoSized: true as const }),
     })),
   };
 }

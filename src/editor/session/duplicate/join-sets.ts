@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { storeEdit } from "#src/analysis/appearance/views/store-edit.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, isShare, wordsOf } from "#src/analysis/sets/drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, wordsOf } from "#src/analysis/sets/drawing.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
 import { isShard } from "#src/analysis/sets/peer-key.ts";
@@ -27,8 +27,7 @@ export function joiningSets<Args>(command: Command<Args>, fragment: Fragment): C
     ]);
     const before = diagram.shown?.main ?? diagram;
     const boxes = lookUpAll(drawingOf(before, catalog).boxes, idsOf(fragment.nodes));
-    const readings = [before, withoutRoutes(before)].map((design) => findSets(design, catalog));
-    const isMember = ({ node }: Box): boolean => readings.some((sets) => sets.has(node.id));
+    const isMember = ({ node }: Box): boolean => findSets(before, catalog).has(node.id);
     const members = boxes.filter((box) => isMember(box) || startsSet(box)).map(({ node }) => node.id);
     return members.length === 0 ? drawn : join({ before, copied: stored.value, copyIds }, members);
   };
@@ -53,11 +52,11 @@ function startsSet(box: Box): boolean {
 }
 
 /** A caller with a fixed count of calls would make them twice. */
-function canDivide({ edge, source }: Arrow): boolean {
-  return source.kind.role === "router" || isStoreRole(source.kind.role) || isLeftOpen(edge, ["calls"]) || isShare(edge);
+function canDivide({ edge, source, isShare }: Arrow): boolean {
+  return source.kind.role === "router" || isStoreRole(source.kind.role) || isLeftOpen(edge, ["calls"]) || isShare;
 }
 
-/** Sets follow from the shares of connections, which inference doesn't guess at a caller that every route lists. */
+/** No route lists a copy's connections yet, and inference guesses no shares at a caller that every route lists. */
 function withoutRoutes(design: Design): Design {
   const journeys = mapValues(design.journeys, (journey) => omit(journey, "route"));
   return inferTraffic({ ...design, journeys });
