@@ -39,6 +39,8 @@ export interface LikelyRanges {
     readonly source: string;
     /** IDs of the components or connections that vary with it. */
     readonly sharedWith: readonly string[];
+    /** Set if it stands for equal members of a drawn set. Set the value on each of these IDs. */
+    readonly members?: readonly string[];
     /** The metric that it affects most. */
     readonly metric: "maxPerSecond" | "p99Ms" | "availability" | "monthlyCost";
   }[];

@@ -10,6 +10,12 @@ import { formatDecimal, formatPercent } from "./text-syntax/write-amounts.ts";
 
 /** Writes an answer to a question as an edit of the design. A template has placeholders in place of the values. */
 export function writeStatement(design: Design, statement: Statement, isTemplate: boolean): string {
+  if (!("members" in statement)) return writeFact(design, statement, isTemplate);
+  const { members = [statement.node] } = statement;
+  return members.map((node) => writeFact(design, { ...statement, node }, isTemplate)).join("; ");
+}
+
+function writeFact(design: Design, statement: Statement, isTemplate: boolean): string {
   const blank = (placeholder: string, text: string): string => (isTemplate ? `<${placeholder}>` : text);
   const percent = (share: number): string => (isTemplate ? "<percent>%" : formatPercent(share));
   if (statement.type === "totals")

@@ -1,9 +1,10 @@
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/analysis/what-if/variant.ts";
+import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { descending, getOrCreate, indexById } from "#src/core/util/collections.ts";
-import { type Decision, replaceGuess } from "./decide-guess.ts";
+import { replaceGuess } from "./decide-guess.ts";
 import { type Guess, guessId, isMinor, isTraitGuess } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
 
@@ -20,8 +21,13 @@ export function trialBudget({ design, analysis, report }: SolvedState, max: numb
   return new VariantBudget(report.isUnsolved === true ? 0 : Math.min(max, (scale * workBudget) / size));
 }
 
+export interface SharedGuess extends Guess {
+  /** The equal members of a set that have this guess. A trial changes all of them. */
+  readonly members?: readonly string[];
+}
+
 export interface GuessTrials {
-  readonly guess: Guess;
+  readonly guess: SharedGuess;
   /** The alternatives that the budget covered. */
   readonly variants: Variant[];
   /** Undefined if the budget ran out first. */
@@ -39,20 +45,23 @@ const trialsByState = new WeakMap<SolvedState, Map<string, Trial>>();
 /** Finds the guesses whose alternatives change whether the design is overloaded or meets its SLOs. */
 export function findVerdictChanges(state: SolvedState): VerdictChanges {
   return Object.fromEntries(
-    tryGuesses(state).flatMap(({ guess, changesVerdict }) =>
+    tryGuesses(state, guessesToTry(state)).flatMap(({ guess, changesVerdict }) =>
       changesVerdict === undefined ? [] : [[guessId(guess), changesVerdict]],
     ),
   );
 }
 
-export function guessesToTry({ design, report }: SolvedState, isWanted: (guess: Guess) => boolean): readonly Guess[] {
+export function guessesToTry(
+  { design, report }: SolvedState,
+  isWanted = (_: Guess): boolean => true,
+): readonly Guess[] {
   // Traits change no metric.
   return listGuesses(design, report).filter((each) => !isTraitGuess(each.type) && isWanted(each));
 }
 
-/** Tries each wanted guess's alternatives until one changes the verdict. */
-export function tryGuesses(state: SolvedState, isWanted = (_: Guess): boolean => true): readonly GuessTrials[] {
-  const all = sortByRisk(guessesToTry(state, isWanted), state).map((guess): GuessTrials => ({ guess, variants: [] }));
+/** Tries each guess's alternatives until one changes the verdict. */
+export function tryGuesses(state: SolvedState, guesses: readonly SharedGuess[]): readonly GuessTrials[] {
+  const all = sortByRisk(guesses, state).map((guess): GuessTrials => ({ guess, variants: [] }));
   const budget = trialBudget(state, maxTrials);
   const isOpen = ({ changesVerdict }: GuessTrials): boolean => changesVerdict === undefined;
   // The first alternative is the most likely to add load, so try it for every guess before trying any second
@@ -73,10 +82,11 @@ export function tryGuesses(state: SolvedState, isWanted = (_: Guess): boolean =>
   return all;
 }
 
-function runTrial(state: SolvedState, decision: Decision, index: number): Trial {
+function runTrial(state: SolvedState, decision: SharedGuess, index: number): Trial {
+  const { members = [decision.record] } = decision;
   const trials = getOrCreate(trialsByState, state, () => new Map<string, Trial>());
-  return getOrCreate(trials, `${guessId(decision)} ${index}`, () => {
-    const changed = replaceGuess(state.design, decision);
+  return getOrCreate(trials, `${guessId(decision)} ${members.length} ${index}`, () => {
+    const changed = applyEach(state.design, members, (design, record) => replaceGuess(design, { ...decision, record }));
     const variant = changed.ok ? evaluateVariant(state, { design: changed.value }, state.report.load) : null;
     return { variant, changesVerdict: variant !== null && hasDifferentVerdict(state, variant) };
   });

@@ -1,5 +1,7 @@
 import { settingsToEnter } from "#src/analysis/assumptions/enter-setting.ts";
 import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
+import { equalMembers } from "#src/analysis/sets/equal-members.ts";
+import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
@@ -24,16 +26,30 @@ export interface WeightedMeasure {
   readonly weight: number;
 }
 
+/** Maps an input to those that change with it, including itself. */
+type EqualInputs = ReadonlyMap<UncertainInput, readonly UncertainInput[]>;
+
+/** Groups the inputs that are one default of a set's equal members. Other inputs are left out. */
+function findEqualInputs({ design, catalog }: SolvedState, inputs: readonly UncertainInput[]): EqualInputs {
+  const keyOf = ({ id, setting, group }: UncertainInput): string =>
+    JSON.stringify([equalMembers(design, catalog, id)[0], setting, group]);
+  const ofNodes = inputs.filter(({ of }) => of === "node");
+  const sets = [...groupBy(ofNodes, keyOf).values()].filter(({ length }) => length > 1);
+  return new Map(sets.flatMap((set) => set.map((input) => [input, set])));
+}
+
 /** Every measure of a design uses the same one-at-a-time samples. */
 const swingColumns = new WeakMap<UncertainInput, Float64Array>();
+const setSwingColumns = new WeakMap<UncertainInput, Float64Array>();
 
 /** Returns, by input index, how much a measure's logarithm changes between that input's 10th and 90th percentiles. */
-function swingsOf(model: EstimatorModel, measure: Measure): readonly number[] {
+function swingsOf(model: EstimatorModel, measure: Measure, equals?: EqualInputs): readonly number[] {
   const { inputs } = model;
   const values: Samples["values"] = (input) =>
-    getOrCreate(swingColumns, input, () => {
+    getOrCreate(equals?.has(input) ? setSwingColumns : swingColumns, input, () => {
       const column = new Float64Array(2 * inputs.length + 1).fill(input.value);
-      column.set([input.quantile(0.1), input.quantile(0.9)], 2 * inputs.indexOf(input) + 1);
+      const ends = [input.quantile(0.1), input.quantile(0.9)];
+      for (const varied of equals?.get(input) ?? [input]) column.set(ends, 2 * inputs.indexOf(varied) + 1);
       return column;
     });
   const estimate = measure.estimate(new Estimator(model, { count: 2 * inputs.length, values, multiples: () => one }));
@@ -78,13 +94,15 @@ export function rankInputs(
   samples: Samples,
   measures: readonly WeightedMeasure[],
 ): readonly RankedInput[] {
+  const equals = findEqualInputs(state, inputs);
+  const equalsOf = (input: UncertainInput): readonly UncertainInput[] => equals.get(input) ?? [input];
   const effects = measures.flatMap((each) => {
-    const swings = swingsOf(each.model, each.measure);
+    const swings = swingsOf(each.model, each.measure, equals);
     return inputs.map((input, index) => ({ ...each, input, swing: swings[index] ?? 0 }));
   });
   const strength = ({ swing, weight }: (typeof effects)[number]): number => (swing > minSwing ? swing * weight : 0);
-  function widthOf(model: EstimatorModel, measure: Measure, known: UncertainInput | null): number {
-    const values: Samples["values"] = (input) => (input === known ? null : samples.values(input));
+  function widthOf(model: EstimatorModel, measure: Measure, known: readonly UncertainInput[]): number {
+    const values: Samples["values"] = (input) => (known.includes(input) ? null : samples.values(input));
     const estimate = measure.estimate(new Estimator(model, { ...samples, count: samplesPerInput, values }));
     const finite = valuesOf(estimate, samplesPerInput).filter(Number.isFinite);
     return finite.length === 0 ? 0 : Math.log(sampleQuantile(finite, 0.9) / sampleQuantile(finite, 0.1));
@@ -97,18 +115,19 @@ export function rankInputs(
     .slice(0, maxInputs)
     .map(({ input, metric, model, measure, weight, swing }) => {
       const narrowing =
-        getOrCreate(widths, measure, () => widthOf(model, measure, null)) - widthOf(model, measure, input);
+        getOrCreate(widths, measure, () => widthOf(model, measure, [])) - widthOf(model, measure, equalsOf(input));
       const score = input.basis === "calibrated" ? 0 : weight * (Math.max(0, narrowing) + swingWeight * swing);
       return { input, metric, score };
     })
     .sort(descending(({ score }) => score))
-    .map(({ input, metric }) => ({ ...describeInput(state, input, inputs), metric }));
+    .map(({ input, metric }) => ({ ...describeInput(state, input, idsOf(equalsOf(input)), inputs), metric }));
 }
 
 /** Gives a component's value as its inspector shows it, with the settings that store it unless it's stored as is. */
 function describeInput(
   { design, catalog, report }: SolvedState,
   input: UncertainInput,
+  members: readonly string[],
   all: readonly UncertainInput[],
 ): Omit<RankedInput, "metric"> {
   const { of, id, setting, field, value, range, basis, source, group } = input;
@@ -126,12 +145,13 @@ function describeInput(
     setting,
     value: shown(value),
     ...(!isPlain && { storedAs }),
-    title: titleOf(design, input),
+    title: members.length > 1 ? `${field.title} of ${nameMembers(design, catalog, members)}` : titleOf(design, input),
     unit: field.unit,
     range: [shown(range[0]), shown(range[1])],
     basis,
     source,
     sharedWith: idsOf(all.filter((other) => other.group === group && other !== input)),
+    ...(members.length > 1 && { members }),
   };
 }
 

@@ -58,6 +58,8 @@ export interface RankedInput extends InputReference {
   readonly source: string;
   /** The IDs of the other components or connections that vary with it. */
   readonly sharedWith: readonly string[];
+  /** Set if it stands for equal members of a drawn set, including `id`. A measured value applies to all of them. */
+  readonly members?: readonly string[];
   /** The metric that it affects most. */
   readonly metric: LikelyMetric;
 }

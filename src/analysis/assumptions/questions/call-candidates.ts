@@ -1,19 +1,24 @@
+import { catalog } from "#library/catalog.ts";
 import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { hasLabeledAmount } from "#src/analysis/inference/rules/guess-from-labels.ts";
 import { competingCalls } from "#src/analysis/inference/rules/weighted-calls.ts";
 import { edgeUsesOf, isCallerListed } from "#src/analysis/metrics/edge-uses.ts";
+import { equalMembers } from "#src/analysis/sets/equal-members.ts";
+import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { hasUserTraffic } from "#src/core/design/guesses.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import { joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { idsOf, joinNonEmpty, keyBy, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
 import { connectionGuess } from "../connection-guess.ts";
 import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
 import { setShareKeys } from "../modeled-edge.ts";
+import { isSetGuessed } from "../target-guess.ts";
 import type { ImpactEstimator } from "./impact.ts";
 import { otherPercentage } from "./other-answer.ts";
 import type { AnsweredCall, Candidate, Option } from "./question.ts";
@@ -39,6 +44,8 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
     const choices = isSplit ? fractions : weighted.filter(({ isAdmissionCheck }) => !isAdmissionCheck);
     const open = choices.flatMap(({ edge }) => (isOpen(design, edge) ? edge : []));
     const areCopies = new Set(choices.map(({ copyGroup }) => copyGroup)).size === 1;
+    const set = choices[0]?.set;
+    const isListedSet = set !== undefined && choices.every((call) => call.set === set) && isSetGuessed(design, set);
     // A router or client passes every request to its only target. A cache gets a hit ratio question instead.
     const others = calls.filter(
       (call) =>
@@ -49,7 +56,7 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
         isOpen(design, call.edge),
     );
     return [
-      ...(open.length < 2 || areCopies ? [] : routingCandidates(state, estimator, choices, open)),
+      ...(open.length < 2 || areCopies || isListedSet ? [] : routingCandidates(state, estimator, choices, open)),
       ...others.flatMap((call) => shareCandidate(state, estimator, call, calls, weighted.includes(call)) ?? []),
     ];
   });
@@ -63,6 +70,17 @@ function isOpen(design: Design, edge: DesignEdge): boolean {
     !hasLabeledAmount(edge) &&
     callsAt(design, "source", edge.source).filter(({ target }) => target === edge.target).length === 1
   );
+}
+
+/** Returns a connection and the same open connection from each equal member of its caller's set, in file order. */
+function equalCalls(design: Design, edge: DesignEdge): readonly DesignEdge[] {
+  const settings = design.edges.get(edge.id)?.settings;
+  const isEqual = (other: DesignEdge): boolean =>
+    other.target === edge.target && sameJson(other.settings, settings) && isOpen(design, other);
+  return equalMembers(design, catalog, edge.source).flatMap((member) => {
+    if (member === edge.source) return edge;
+    return isCallerListed(design, member) ? [] : callsAt(design, "source", member).filter(isEqual);
+  });
 }
 
 /** How likely it is that only some of a service's requests call a component with this role. */
@@ -80,13 +98,18 @@ function shareDoubt(call: ResolvedEdge, siblings: readonly ResolvedEdge[]): numb
   return isMain || source.kind.role === "source" ? 0 : (doubtByRole[target.kind.role] ?? 0.1);
 }
 
-function callOption(design: Design, { source, target }: DesignEdge, call: Omit<AnsweredCall, "target">): Option {
+function callOption(
+  design: Design,
+  { source, target }: DesignEdge,
+  members: readonly string[],
+  call: Omit<AnsweredCall, "target">,
+): Option {
   const { condition = "always", share = 1, batch } = call;
   const label = [
     share !== 1 && formatCalls(design, share),
     (condition !== "always" || share === 1) && conditionLabels[condition],
   ];
-  const statement = { type: "calls", node: source, calls: [{ target, ...call }] } as const;
+  const statement = { type: "calls", node: source, members, calls: [{ target, ...call }] } as const;
   if (share === 0) return { label: "Never", statement };
   return {
     label: batch === undefined ? capitalize(joinNonEmpty(label, ", ")) : formatQuantity(batch, "record"),
@@ -106,19 +129,26 @@ function shareCandidate(
   const solved = itemById(report.edges, edge.id);
   // A typed path or a route decides which journeys make the call, and a percentage would replace that.
   if (solved === undefined || typeof calls !== "number" || isCallerListed(design, edge.source)) return null;
-  const [caller, callee] = nodeNames(design, [edge.source, edge.target]);
+  const edges = equalCalls(design, edge);
+  if (edges[0] !== edge) return null;
+  const callers = edges.map((each) => each.source);
+  const names = nameMembers(design, catalog, callers);
+  const caller = callers.length > 1 ? `each of ${names}` : names;
+  const callee = nodeName(design, edge.target);
   const [condition = "always", cache = edge.source] = solved.condition.split(" of ");
-  const incoming = callsAt(design, "target", edge.source);
-  const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.demandPerSecond;
+  const requestsAt = (each: DesignEdge): number =>
+    sumBy(callsAt(design, "target", each.source), ({ id }) => estimator.rateOf(id)) || estimator.rateOf(each.id);
+  const impactAt = (fraction: number): number =>
+    estimator.ofRates(edges.map((each) => [each.id, fraction * requestsAt(each)]));
   const ask = (question: string, doubt: number, answers: readonly Omit<AnsweredCall, "target">[]): Candidate => {
     const options = keyBy(
-      answers.map((answer) => callOption(design, edge, { ...answer, isCount })),
+      answers.map((answer) => callOption(design, edge, callers, { ...answer, isCount })),
       (each) => each.label,
     );
     const isBatch = answers[0]?.batch !== undefined;
-    const { statement } = callOption(design, edge, isBatch ? { batch: 1 } : { share: 1, isCount });
+    const { statement } = callOption(design, edge, callers, isBatch ? { batch: 1 } : { share: 1, isCount });
     // A user who draws a call means it, but an imported one may not exist.
-    const never = source.node.from && !isBatch ? [callOption(design, edge, { share: 0, isCount: true })] : [];
+    const never = source.node.from && !isBatch ? [callOption(design, edge, callers, { share: 0, isCount: true })] : [];
     return {
       id: `call:${edge.id}`,
       type: isBatch ? "batch" : "share",
@@ -129,11 +159,11 @@ function shareCandidate(
       other: isBatch
         ? { label: "Another batch size", field: { min: 1, integer: true }, statement, amount: 1 }
         : otherPercentage(statement),
-      nodes: [edge.source, edge.target],
-      edges: [edge.id],
+      nodes: [edge.source, edge.target, ...callers.slice(1)],
+      edges: idsOf(edges),
       options: [...options.values()].slice(0, 4 - never.length).concat(never),
       doubt,
-      impact: maxOf([requests, requests / 100], (rate) => estimator.ofRates([[edge.id, rate]])),
+      impact: maxOf([1, 0.01], impactAt),
     };
   };
   const cacheQuestion = `When does ${caller} call ${callee}?`;

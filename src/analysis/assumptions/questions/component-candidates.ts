@@ -1,8 +1,9 @@
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { equalMembers, peersOf } from "#src/analysis/sets/equal-members.ts";
+import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { originRateRule, userSettings } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
@@ -15,6 +16,7 @@ import { missCallsOf } from "../miss-calls.ts";
 import { findSingleRate } from "../rate-guesses.ts";
 import { type GuessTrials, guessesToTry, tryGuesses } from "../try-guesses.ts";
 import type { ImpactEstimator } from "./impact.ts";
+import { mergeMemberGuesses } from "./member-guesses.ts";
 import { otherPercentage } from "./other-answer.ts";
 import type { Candidate, Option } from "./question.ts";
 
@@ -31,9 +33,10 @@ export function guessCandidates(
   { isUpperBound, skipsRates }: GuessSearch,
 ): Candidate[] {
   const isWanted = (guess: Guess): boolean => needsTrials(guess) && !(skipsRates && guess.type === "rate");
+  const guesses = mergeMemberGuesses(state.design, guessesToTry(state, isWanted));
   const trials = isUpperBound
-    ? guessesToTry(state, isWanted).map((guess) => ({ guess, variants: [], changesVerdict: true }))
-    : tryGuesses(state, isWanted);
+    ? guesses.map((guess) => ({ guess, variants: [], changesVerdict: true }))
+    : tryGuesses(state, guesses);
   return trials.map((each) => guessCandidate(state, estimator, each));
 }
 
@@ -54,12 +57,17 @@ function needsTrials({ type, values }: Guess): boolean {
   return !["connection", "targets", "set", "product"].includes(type) && !("hitRatio" in values);
 }
 
-function aboutNode(type: Candidate["type"], node: string): Pick<Candidate, "id" | "type" | "nodes" | "edges"> {
-  return { id: `${type}:${node}`, type, nodes: [node], edges: [] };
+/** A question about several members of a set has the ID of the first one's question. */
+function aboutNodes(
+  type: Candidate["type"],
+  nodes: readonly string[],
+): Pick<Candidate, "id" | "type" | "nodes" | "edges"> {
+  return { id: `${type}:${nodes[0]}`, type, nodes, edges: [] };
 }
 
-function settingsOption(node: string, label: string, values: Settings): Option {
-  return { label: capitalize(label), statement: { type: "settings", node, values } };
+function settingsOption(members: readonly string[], label: string, values: Settings): Option {
+  const [node = ""] = members;
+  return { label: capitalize(label), statement: { type: "settings", node, members, values } };
 }
 
 function guessCandidate(
@@ -67,13 +75,15 @@ function guessCandidate(
   estimator: ImpactEstimator,
   { guess, variants, changesVerdict }: GuessTrials,
 ): Candidate {
-  const { type, record, question, reason, alternatives } = guess;
+  const { type, record, members = [record], question, reason, alternatives } = guess;
   const impact = maxOf(variants, (variant) => estimator.ofVariant(variant), Number(changesVerdict === true));
   const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;
   if (rate === undefined) {
-    const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));
+    const options = [guess, ...alternatives.slice(0, 2)].map((each) =>
+      settingsOption(members, each.label, each.values),
+    );
     return {
-      ...aboutNode(type === "type" ? type : "behavior", record),
+      ...aboutNodes(type === "type" ? type : "behavior", members),
       id: guessId(guess),
       question,
       reason,
@@ -93,7 +103,7 @@ function guessCandidate(
     };
   });
   return {
-    ...aboutNode("mix", journey.source),
+    ...aboutNodes("mix", [journey.source]),
     question,
     reason,
     options,
@@ -102,8 +112,12 @@ function guessCandidate(
   };
 }
 
+function describeDefault(members: readonly string[], input: string): string {
+  return `${members.length > 1 ? "They have" : "It has"} no ${input}, so Plimsoll assumed a typical one.`;
+}
+
 function hitRatioCandidate(
-  { design, report }: SolvedState,
+  { design, catalog, report }: SolvedState,
   estimator: ImpactEstimator,
   { node: { id }, kind, settings, cache }: ResolvedNode,
 ): Candidate | null {
@@ -111,9 +125,12 @@ function hitRatioCandidate(
   const isOpen = node?.guessed !== undefined && !("hitRatio" in userSettings(node)) && cache?.computed == null;
   if (!isOpen || node.guessed?.["hitRatio"] === originRateRule || kind.role !== "cache" || typeof assumed !== "number")
     return null;
-  const misses = missCallsOf(design, report, id);
+  const members = equalMembers(design, catalog, id);
+  if (members[0] !== id) return null;
+  // A miss condition names only the first cache of a set.
+  const misses = unique(peersOf(design, catalog, id).flatMap((peer) => missCallsOf(design, report, peer)));
   const missed = sumBy(misses, ({ demandPerSecond }) => demandPerSecond);
-  const requests = itemById(report.nodes, id)?.demandPerSecond ?? 0;
+  const requests = sumBy(members, (member) => itemById(report.nodes, member)?.demandPerSecond ?? 0);
   const isCdn = kind.id === "cdn";
   // A proxy caches only if the user says so.
   if (missed === 0 || (assumed === 0 && !isCdn)) return null;
@@ -123,14 +140,16 @@ function hitRatioCandidate(
       misses.map((edge) => [edge.id, edge.demandPerSecond * Math.max(0, 1 + (requests * (assumed - ratio)) / missed)]),
     );
   return {
-    ...aboutNode("hit-ratio", id),
-    question: `What is the hit ratio of ${nodeName(design, id)}?`,
+    ...aboutNodes("hit-ratio", members),
+    question: `What is the hit ratio of ${nameMembers(design, catalog, members)}?`,
     reason:
       assumed === 0
-        ? "It's in front of application code, so Plimsoll assumed that it caches nothing."
-        : "It has no hit ratio, so Plimsoll assumed a typical one.",
-    other: otherPercentage({ type: "settings", node: id, values: { hitRatio: 1 } }),
-    options: ratios.map((hitRatio) => settingsOption(id, formatPercent(hitRatio), { hitRatio })),
+        ? members.length > 1
+          ? "They're in front of application code, so Plimsoll assumed that they cache nothing."
+          : "It's in front of application code, so Plimsoll assumed that it caches nothing."
+        : describeDefault(members, "hit ratio"),
+    other: otherPercentage({ type: "settings", node: id, members, values: { hitRatio: 1 } }),
+    options: ratios.map((hitRatio) => settingsOption(members, formatPercent(hitRatio), { hitRatio })),
     doubt: isCdn ? 0.6 : 0.4,
     impact: maxOf(ratios, impactAt),
   };
@@ -138,8 +157,8 @@ function hitRatioCandidate(
 
 /** Asks only about the busiest component that isn't auto-sized. The likely ranges list the others. */
 function capacityCandidate(
-  { design, analysis, report }: SolvedState,
-  { id, setting, basis, value, range }: RankedInput,
+  { design, catalog, analysis, report }: SolvedState,
+  { id, members = [id], setting, basis, value, range }: RankedInput,
 ): Candidate | null {
   const node = maxBy(withReplicaLoads(report.nodes), (each) => (each.autoSized ? -1 : each.demandUtilization));
   const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed;
@@ -147,14 +166,14 @@ function capacityCandidate(
   if (!isOpen || !analyzed) return null;
   const option = (each: number): Option =>
     settingsOption(
-      id,
+      members,
       formatRateOf(each),
       settingsToEnter(analyzed.node, analyzed.kind, { key: setting, value: each, work }),
     );
   return {
-    ...aboutNode("capacity", id),
-    question: `How many requests can one instance of ${nodeName(design, id)} handle?`,
-    reason: "It has no measured capacity, so Plimsoll assumed a typical one.",
+    ...aboutNodes("capacity", members),
+    question: `How many requests can one instance of ${nameMembers(design, catalog, members)} handle?`,
+    reason: describeDefault(members, "measured capacity"),
     other: {
       label: "Another rate",
       field: { unit: "req/s", min: 0.001 },
@@ -163,7 +182,7 @@ function capacityCandidate(
     },
     options: [value, ...range.map((each) => roundToDigits(each, 2))].map(option),
     // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
-    doubt: node?.id === id && !node.autoSized ? 0.3 : 0,
+    doubt: node && members.includes(node.id) && !node.autoSized ? 0.3 : 0,
     impact: 1 - range[0] / value,
   };
 }

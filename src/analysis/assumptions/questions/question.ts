@@ -16,21 +16,26 @@ export interface AnsweredCall {
   readonly batch?: number;
 }
 
+interface ForMembers {
+  /** The equal members of a set, including `node`. The fact applies to each of them. */
+  readonly members?: readonly string[];
+}
+
 /** The fact that an answer states. Components, journeys, and targets are IDs. */
 export type Statement =
   | { readonly type: "rates"; readonly node: string; readonly reads: number; readonly writes: number }
   | { readonly type: "totals"; readonly rates: readonly (readonly [node: string, perSecond: number])[] }
-  | { readonly type: "settings"; readonly node: string; readonly values: Settings }
+  | ({ readonly type: "settings"; readonly node: string; readonly values: Settings } & ForMembers)
   | { readonly type: "key-spread"; readonly node: string; readonly entity: string; readonly key: ShardKey }
   /** With `journey`, the calls are that journey's route. */
-  | {
+  | ({
       readonly type: "calls";
       readonly node: string;
       readonly calls: readonly AnsweredCall[];
       readonly journey?: string;
       /** Set if a template leaves the caller open, instead of the targets. */
       readonly asksCaller?: true;
-    };
+    } & ForMembers);
 
 /** The text syntax, which the core can't import. */
 export interface AnswerSyntax {

@@ -7,6 +7,7 @@ import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize, formatDurationMs, formatMoney, formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits } from "#src/core/util/precision.ts";
@@ -259,11 +260,12 @@ function describeInput(input: RankedInput): string {
  * input's location in the design file.
  */
 export function describeHowToSet(
-  { of, id, setting, basis, unit }: RankedInput,
+  { of, id, members, setting, basis, unit }: RankedInput,
   calibrator: string,
   label?: string,
 ): string {
-  const location = label ?? `${setting} in ${of === "requirements" ? "the requirements" : `${of} "${id}"`}`;
+  const owners = members ? `nodes ${joinWithAnd(members.map((member) => `"${member}"`))}` : `${of} "${id}"`;
+  const location = label ?? `${setting} in ${of === "requirements" ? "the requirements" : owners}`;
   if (basis === "calibrated") return `To narrow ${location}, add measurements with ${calibrator}.`;
   // Calibration fits only the latencies and capacities of components.
   const isFittable = of === "node" && (unit === "ms" || unit === "per second");

@@ -3,8 +3,9 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { restoreValue, setExactValue, userValueOf } from "#src/analysis/assumptions/user-value.ts";
 import { calibratedSettings, canCalibrate } from "#src/analysis/calibration/targets.ts";
 import { inputFieldOf } from "#src/analysis/uncertainty/input-field.ts";
+import { applyEach, type CommandResult } from "#src/core/design/commands/command-result.ts";
 import { setEdgeSetting, setRange } from "#src/core/design/commands/setting-commands.ts";
-import type { DesignNode, Ranges } from "#src/core/design/document.ts";
+import type { Design, Ranges } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -31,8 +32,8 @@ export function InputField({ input }: InputProps): ReactElement {
   const work = useSession(({ report }) => itemById(report?.nodes ?? [], input.id)?.work);
   const userValue = useSession(({ design }) => userValueOf(design, catalog, input, work));
   const field = useSession(({ design }) => inputFieldOf(design, catalog, input));
-  const original = useRef<DesignNode>(undefined);
-  const { of, id, setting: key, title, unit } = input;
+  const original = useRef<Design["nodes"]>(undefined);
+  const { of, id, members = [id], setting: key, title, unit } = input;
   const ranges: Ranges | undefined = useSession(({ design }) =>
     of === "requirements" ? undefined : design[`${of}s`].get(id)?.ranges,
   );
@@ -59,10 +60,13 @@ export function InputField({ input }: InputProps): ReactElement {
     const label = `Change ${inSentence(field?.title ?? key)}`;
     if (of === "requirements") return setRequirement(session, "peakFactor", value);
     if (of === "edge") return session.run(label, setEdgeSetting, { id, key, value });
-    const args = { id, key, kinds: kindDirectory };
-    if (value === undefined) return session.run(label, restoreValue, { ...args, original: original.current });
-    if (userValue === undefined) original.current = session.getDesign().nodes.get(id);
-    return session.run(label, setExactValue, { ...args, value, catalog, work });
+    if (value !== undefined && userValue === undefined) original.current = session.getDesign().nodes;
+    const change = (design: Design, member: string): CommandResult => {
+      const args = { id: member, key, kinds: kindDirectory };
+      if (value === undefined) return restoreValue(design, { ...args, original: original.current?.get(member) });
+      return setExactValue(design, { ...args, value, catalog, work });
+    };
+    return session.run(label, (design, ids) => applyEach(design, ids, change), members);
   }
 
   const assumed = toDisplayUnit(input.value, unit);

@@ -5,6 +5,7 @@ import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import { formatInputRange, likelyMetricNames } from "#src/analysis/metrics/text/likely-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { excluding } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -38,7 +39,8 @@ export function UncertainInputsSection({ design, inputs, status, emptyText }: As
 }
 
 function Row({ design, input }: { readonly design: Design; readonly input: InputRow }): ReactElement {
-  const { of, title, basis, value, unit, metric, source, sharedWith } = input;
+  const { of, title, basis, value, unit, metric, source, members = [] } = input;
+  const sharedWith = excluding(input.sharedWith, members);
   const isSet = basis !== "range" && userValueOf(design, catalog, input) !== undefined;
   const others =
     of === "node"

@@ -12,7 +12,7 @@ import {
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, excluding } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type Blocks, caption, firstItems, heading, list, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -64,6 +64,11 @@ export function assumptionSection(context: ReportContext, limit: RowLimit): Bloc
   ];
 }
 
+function inputLabel({ title, sharedWith, members = [] }: RankedInput): string {
+  const others = excluding(sharedWith, members).length;
+  return others === 0 ? title : `${title} (and ${formatCount(others)} similar)`;
+}
+
 function inputBlocks(inputs: readonly RankedInput[]): Blocks {
   const [next] = inputs;
   if (next === undefined) return [];
@@ -78,7 +83,7 @@ function inputBlocks(inputs: readonly RankedInput[]): Blocks {
         ["Source of the range", 170],
       ],
       inputs.map((input, index) => [
-        `${input.title}${input.sharedWith.length === 0 ? "" : ` (and ${formatCount(input.sharedWith.length)} similar)`}`,
+        inputLabel(input),
         formatSetting(input.value, input.unit),
         formatInputRange(input),
         likelyMetricNames[input.metric],
