@@ -1,3 +1,4 @@
+import { subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import type { LiveNode, LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import type { LiveJourney } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import { liveFailedShare } from "#src/analysis/metrics/simulation/live-traffic.ts";
@@ -42,7 +43,7 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
   const isCache = itemById(report.nodes, failure.target)?.cache !== undefined;
   const value = isWhole ? (isCache ? "0% hit rate" : formatRateOf(0)) : "";
   return [
-    failureStep(design, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),
+    failureStep(design, risk, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),
     ...outage.overloaded
       .slice(0, maxNodes)
       .map(({ id, arrivalsPerSecond, utilization }) =>
@@ -124,7 +125,7 @@ function liveFailureStep(
       ? formatRateOf(isDown ? 0 : arrivalsPerSecond, rateNounOf(rowOf(report, failure.target ?? "")))
       : `${formatPercent(hitRatio, { digits: 2 })} hit rate`;
   const state = isDown ? "goes down" : instancesDown > 0 ? describePartialFailure(risk, instancesDown) : "is up";
-  return failureStep(design, failure, state, value, isDown);
+  return failureStep(design, risk, failure, state, value, isDown);
 }
 
 function describePartialFailure({ singlePointOfFailure }: Risk, instances: number): string {
@@ -141,13 +142,16 @@ const formatErrors = (errorRate: number): string => `${formatShare(errorRate)} f
 
 function failureStep(
   design: Design,
+  { trigger }: Risk,
   failure: ScenarioEffect,
   state: string,
   value: string,
   isBad: boolean,
 ): ImpactStep {
   const { target = "" } = failure;
-  return { key: "failure", nodeId: target, text: `${nodeName(design, target)} ${state}`, value, isBad };
+  const targets = trigger?.targets;
+  const name = targets ? `Each of ${subjectOfAll(design, targets).name}` : nodeName(design, target);
+  return { key: "failure", nodeId: target, text: `${name} ${state}`, value, isBad };
 }
 
 function rowOf(report: AnalysisReport | null, id: string): LoadRow {

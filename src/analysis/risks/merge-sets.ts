@@ -17,7 +17,10 @@ export const unmerged = (risk: MergedRisk): readonly Risk[] => risk.merged ?? [r
 /** Returns the IDs of the components and connections of every member. */
 export function elementsOf(risk: MergedRisk): readonly [nodes: readonly string[], edges: readonly string[]] {
   const risks = unmerged(risk);
-  return [unique(risks.flatMap(({ nodes }) => nodes)), unique(risks.flatMap(({ edges }) => edges))];
+  return [
+    unique(risks.flatMap(({ nodes, trigger }) => [...nodes, ...(trigger?.targets ?? [])])),
+    unique(risks.flatMap(({ edges }) => edges)),
+  ];
 }
 
 /** Merges the risks that a set's members share. They stay separate if one is missing, or is accepted by itself. */

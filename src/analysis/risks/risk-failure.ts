@@ -14,7 +14,14 @@ export function failureOf(risk: Risk): ScenarioEffect | null {
   if (target === undefined) return null;
   const outage = outageOf(risk);
   if (outage !== undefined) return { type: "down", target, ...(outage.unit !== "component" && { amount: 1 }) };
-  return trigger === undefined ? null : { ...trigger, target };
+  if (trigger === undefined) return null;
+  const { targets: _, ...effect } = trigger;
+  return { ...effect, target };
+}
+
+/** Returns a risk's failure for each component that has it, because a set of caches fails as one. */
+export function failureEffects({ trigger }: Risk, failure: ScenarioEffect): readonly ScenarioEffect[] {
+  return trigger?.targets?.map((target) => ({ ...failure, target })) ?? [failure];
 }
 
 /** Returns the same failure in the fixed design. If the fix adds instances, only the original one fails. */

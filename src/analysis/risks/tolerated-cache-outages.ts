@@ -9,7 +9,7 @@ import { failureOf } from "./risk-failure.ts";
 export function toleratedCacheOutages(report: AnalysisReport, findings: readonly Risk[]): readonly string[] {
   if (report.isUnsolved === true || report.omitted !== undefined) return [];
   const hasOutageRisk = (id: string): boolean =>
-    findings.some((risk) => risk.at[0] === id && failureOf(risk)?.type === "down");
+    findings.some((risk) => risk.at[0] === id && !risk.trigger?.targets && failureOf(risk)?.type === "down");
   return report.nodes.flatMap(({ id, cache, units, availabilityFrom }) =>
     (cache?.readsPerSecond ?? 0) > 0 && units === 1 && availabilityFrom === "failures-and-repairs" && !hasOutageRisk(id)
       ? id

@@ -75,6 +75,8 @@ export type ImpactMetricId =
 /** The failure of a risk's first element that sets the risk off. `amount` counts instances, and defaults to all. */
 export interface RiskTrigger {
   readonly type: "down" | "cold";
+  /** Set if all the caches of a drawn set fail together. Otherwise, only the risk's component does. */
+  readonly targets?: readonly string[];
   readonly amount?: number;
 }
 

@@ -12,7 +12,7 @@ import {
   type ResolvedEdge,
   type ResolvedNode,
 } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
+import { equalsSubject, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import {
   explainFixedInstances,
   explainShardedScaling,
@@ -162,6 +162,12 @@ class LazyNodeFacts implements NodeFacts {
 
   get withEquals(): NodeFacts["withEquals"] {
     return equalsSubject(this.facts.resolved.design, this.id);
+  }
+
+  get cacheSet(): NodeFacts["cacheSet"] {
+    const set = this.facts.resolved.sets.get(this.id);
+    const ids = set?.sort === "caches" ? set.members : [this.id];
+    return { ...subjectOfAll(this.facts.resolved.design, ids), members: ids.map((id) => this.facts.part(id)) };
   }
 
   get shardFraction(): number {

@@ -16,7 +16,9 @@ export function mergeOutageRisks(
   // A solved outage is found after the estimate from the structure, and replaces it.
   const unmerged = keyBy(outages, (risk) => risk.at[0]);
   const merged = others.map((risk): FoundRisk => {
-    const general = explainsOutage(risk) ? unmerged.get(risk.at[0]) : undefined;
+    // The outage of a whole set is not that of its first member.
+    const isOwnOutage = explainsOutage(risk) && risk.trigger?.targets === undefined;
+    const general = isOwnOutage ? unmerged.get(risk.at[0]) : undefined;
     if (general === undefined) return risk;
     // This rule's metrics are for the whole cache, so they don't describe the failure of one instance.
     const isLargerOutage = risk.rule === "cache.down" && outageOf(general)?.unit !== "component";

@@ -1,6 +1,7 @@
 import { assumedLimitOf } from "#src/analysis/metrics/assumed-limits.ts";
 import { consumersOf } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { callsOnMiss } from "#src/core/component-api/rules/cache/cache-helpers.ts";
+import { effectsOn, journeysOfWholeCache, wholeCacheAt } from "#src/core/component-api/rules/cache/whole-cache.ts";
 import { degrades, hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { CallFacts, NodeFacts, VisitFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
@@ -100,10 +101,12 @@ export const coldOrigin = hazardRule({
   category: "cold-cache",
   harm: "degradation",
   source,
-  check(cache, { design, solve }) {
-    const hitRatio = cache.metrics.cache?.hitRatio ?? 0;
-    if (hitRatio === 1 || !("hitRatio" in userSettings(cache.definition))) return null;
-    const [origin, other] = unique(callsOnMiss(cache).map(({ to }) => behindRouter(to).primary));
+  check(member, { design, solve }) {
+    const cache = wholeCacheAt(member);
+    if (cache === null) return null;
+    const { hitRatio, members } = cache;
+    if (hitRatio === 1 || !members.some((each) => "hitRatio" in userSettings(each.definition))) return null;
+    const [origin, other] = unique(members.flatMap(callsOnMiss).map(({ to }) => behindRouter(to).primary));
     if (origin === undefined || other !== undefined || hitRatio < 1 - 1 / coldLoad.minMultiple) return null;
     const { id, name, kind, role, definition, metrics } = origin;
     if (kind === "object-storage" || role === "router" || !assumedLimitOf(definition, metrics)) return null;
@@ -113,7 +116,7 @@ export const coldOrigin = hazardRule({
     // Even if all of the origin's traffic were misses, it would stay low, so there's nothing to solve.
     if (demandPerSecond / (1 - hitRatio) < coldLoad.minPerSecond) return null;
     return () => {
-      const cold = solve({ effects: [{ type: "cold", target: cache.id }] });
+      const cold = solve({ effects: effectsOn(cache, "cold") });
       const addedTo = (node: NodeFacts): number =>
         Math.max(0, (cold?.node(node.id)?.demandPerSecond ?? 0) - node.metrics.demandPerSecond);
       const callsPerSecond = demandPerSecond + sumBy([origin, ...replicas], addedTo);
@@ -122,7 +125,8 @@ export const coldOrigin = hazardRule({
       const noun = rateNounOf(metrics);
       return {
         nodes: [id],
-        title: `If ${cache.name} is empty, ${name} gets ${formatMultiple(multiple)} its load`,
+        title: `If ${cache.name} ${cache.count > 1 ? "are" : "is"} empty, ${name} gets ${formatMultiple(multiple)} its load`,
+        budgetImpact: degrades(hangMinutesPerYear, journeysOfWholeCache(member)),
         evidence: { demandPerSecond, callsPerSecond },
         impact: `After a flush, a restart, or a key change, its traffic${replicas.length > 0 ? ", including its replicas," : ""} rises from ${formatRateOf(demandPerSecond, noun)} to ${formatRateOf(callsPerSecond, noun)}. Its capacity is a default, and normal traffic never tests that load.`,
         detection: `The hit ratio of ${cache.name} drops.`,

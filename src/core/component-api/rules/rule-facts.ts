@@ -50,6 +50,8 @@ export interface NodeFacts {
   readonly name: string;
   /** Names it together with the members of its set that have equal settings, or alone if there are none. */
   readonly withEquals: Subject;
+  /** The drawn caches that divide one cache's keys with it, including itself. */
+  readonly cacheSet: Subject & { readonly members: readonly NodeFacts[] };
   readonly kind: string;
   readonly role: Role;
   /** Whether it's a database that only names its shards. Its role is then that of a router. */

@@ -1,5 +1,6 @@
 import { Power, Route } from "lucide-react";
 import { type ImpactStep, liveImpactChain, predictedImpactChain } from "#src/analysis/risks/impact-chain.ts";
+import { failureEffects } from "#src/analysis/risks/risk-failure.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Risk } from "#src/core/results/risk.ts";
@@ -60,7 +61,7 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
           {simulation === "failure" ? (
             <span>Your design is unchanged</span>
           ) : (
-            <Button size="small" icon={<Power />} onClick={() => showFailure(session, [failure])}>
+            <Button size="small" icon={<Power />} onClick={() => showFailure(session, failureEffects(risk, failure))}>
               {failure.type === "cold" ? "What if it's flushed" : "What if it fails"}
             </Button>
           )}

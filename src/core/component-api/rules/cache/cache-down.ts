@@ -7,6 +7,7 @@ import { fails, failureMinutesPerYear, hoursBetweenOutages, minutesToShedLoad } 
 import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
 import { isManaged, lookupsOf, mayOverload } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
+import { effectsOn, hitRatioLabel, triggerOf, wholeCacheAt } from "./whole-cache.ts";
 
 export interface CacheReliabilitySettings {
   readonly mtbfHours: number;
@@ -27,14 +28,15 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
   source:
     "Nygard 2018, Release It!, and standard cache failure analysis: the origin must handle the full load without the cache.",
   *check({ node, settings, design }) {
-    const cache = node.metrics.cache;
-    if (cache === undefined || cache.readsPerSecond === 0) return null;
+    const cache = wholeCacheAt(node);
+    if (cache === null || cache.readsPerSecond === 0) return null;
     const isNeeded = hasNoFallback(node);
+    const { name, capitalized, count } = cache;
     // Skip a cache that never hits, because it's just a proxy, unless it's only temporarily empty and callers can't
     // bypass it.
     if (cache.hitRatio === 0 && !(node.isFlushed && isNeeded)) return null;
     if (!isNeeded && !mayOverload(node, 1 / (1 - cache.hitRatio))) return null;
-    const without = yield* solveWhatIf({ effects: [{ type: "down", target: node.id }] });
+    const without = yield* solveWhatIf({ effects: effectsOn(cache, "down") });
     const outage = without?.outage() ?? null;
     if (outage === null) return null;
     const { text, harmed, failedPerSecond, overloaded } = outage;
@@ -46,17 +48,19 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
       harmed,
     );
     const { units } = node.metrics;
+    const trigger = triggerOf(cache, "down");
     const hasSpare = units > 1;
     if (worst === undefined)
       return {
         title: hasSpare
-          ? `${formatRateOf(failedPerSecond)} have no fallback if ${node.name} fails`
-          : `${node.name} has no fallback`,
+          ? `${formatRateOf(failedPerSecond)} have no fallback if ${name} ${count > 1 ? "fail" : "fails"}`
+          : `${capitalized} ${count > 1 ? "have" : "has"} no fallback`,
         ...(hasSpare && { waitsForReview: true }),
+        trigger,
         budgetImpact,
         evidence: { failedPerSecond, readsLostPerSecond: cache.readsPerSecond, repairMinutes: minutes, units },
         impact: `${hasSpare ? "One bad deployment or config change can take down all instances. " : ""}If it fails, ${text}. Callers have no other path to the data until it recovers in ${formatDurationMs(minutes * 60_000)}.`,
-        detection: `Failed health checks on ${node.name}, followed by a rising error rate.`,
+        detection: `Failed health checks on ${name}, followed by a rising error rate.`,
         response: "Restore it, or route callers to another source of the data.",
         prevention: `${hasSpare || isManaged(node) ? "" : "Add a replica with automatic failover. "}If a database also has the data, fall back to it, and size it for these reads.`,
       };
@@ -66,9 +70,10 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const { arrivalsPerSecond, utilization } = worst;
     const formatLoad = (perSecond: number): string => formatRateOf(perSecond, rateNounOf(origin.metrics));
     return {
-      title: `Losing all of ${node.name} overloads ${overloadedLabel}`,
+      title: `Losing all of ${name} overloads ${overloadedLabel}`,
       nodes: overloaded,
       overloads: origin,
+      trigger,
       budgetImpact,
       evidence: {
         arrivalsWithCachePerSecond: origin.metrics.demandPerSecond,
@@ -77,7 +82,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
         utilizationWithout: utilization,
       },
       impact: `Load on ${origin.name} would rise from ${formatLoad(origin.metrics.demandPerSecond)} to ${formatLoad(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,
-      detection: `${node.name} hit ratio below ${formatPercent(cache.hitRatio)}, and rising utilization on ${origin.name}.`,
+      detection: `${hitRatioLabel(cache)} below ${formatPercent(cache.hitRatio)}, and rising utilization on ${origin.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
       prevention: `${hasSpare ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${origin.name} for ${formatLoad(arrivalsPerSecond)}.`,
     };

@@ -8,6 +8,7 @@ import { busyFractionOf, instancesOf } from "../node-queries.ts";
 import type { NodeFacts } from "../rule-facts.ts";
 import { nodeFix } from "../rule-helpers.ts";
 import { callsOnMiss, hottestKeyFractionOf, meanFetchMs } from "./cache-helpers.ts";
+import { journeysOfWholeCache, readsOfWholeCache } from "./whole-cache.ts";
 
 export const cacheStampedeRule: FailureRule<ContentSettings> = {
   id: "cache.thundering-herd",
@@ -24,17 +25,21 @@ export const cacheStampedeRule: FailureRule<ContentSettings> = {
     if (hottestKeyShare === null) return { needs: ["keys"] };
     const fetchMs = settings.recomputeMs ?? meanFetchMs(node);
     if (fetchMs === null) return null;
-    const perSecond = cache.readsPerSecond * hottestKeyShare;
+    // In a drawn set, one member gets all reads of a key, and any of them can have the hottest.
+    const perSecond = readsOfWholeCache(node) * hottestKeyShare;
     const concurrent = (perSecond * fetchMs) / 1000;
     if (concurrent <= 1) return null;
     const free = freeOriginSlots(node);
+    const stampede = `a stampede of ${formatCount(Math.ceil(concurrent))} fetches`;
     return {
-      title: `${node.name} has a stampede of ${formatCount(Math.ceil(concurrent))} fetches when its hottest key expires`,
+      title: `${node.name} has ${stampede} when its hottest key expires`,
+      forSet: ({ capitalized }) => ({ title: `${capitalized} have ${stampede} when their hottest key expires` }),
       ...(concurrent <= free && { harm: "hygiene" }),
       budgetImpact: {
         // Every miss waits for a fetch anyway, so a stampede adds latency only if the fetches have to queue.
         degraded: concurrent > free ? hottestKeyShare * Math.min(1, fetchMs / settings.ttlMs) : 0,
         minutesPerYear: minutesPerAverageYear,
+        journeys: journeysOfWholeCache(node),
       },
       evidence: {
         concurrentRecomputations: concurrent,

@@ -4,6 +4,7 @@ import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { fails, minutesToShedLoad } from "../failure-impact.ts";
 import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
 import { downstreamNodes, lookupsOf, mayOverload } from "../node-queries.ts";
+import { effectsOn, hitRatioLabel, journeysOfWholeCache, triggerOf, wholeCacheAt } from "./whole-cache.ts";
 
 export const missStormRule: FailureRule<object> = {
   id: "cache.miss-storm",
@@ -16,9 +17,11 @@ export const missStormRule: FailureRule<object> = {
   firesWhen: "A downstream component saturates if the hit ratio drops by half.",
   source: "Nishtala et al. 2013, Scaling Memcache at Facebook: cold clusters and database load.",
   *check({ node, design }) {
-    const hitRatio = node.metrics.cache?.hitRatio ?? 0;
+    const cache = wholeCacheAt(node);
+    if (cache === null) return null;
+    const { hitRatio } = cache;
     if (hitRatio === 0 || !mayOverload(node, (1 - hitRatio / 2) / (1 - hitRatio))) return null;
-    const cold = yield* solveWhatIf({ effects: [{ type: "cold", target: node.id }] });
+    const cold = yield* solveWhatIf({ effects: effectsOn(cache, "cold") });
     if (cold === null) return null;
     // Load is linear in the miss ratio, so interpolate between the warm and the empty cache.
     const overloads = unique(lookupsOf(node).flatMap(({ from }) => [...downstreamNodes(from)])).flatMap(
@@ -34,11 +37,12 @@ export const missStormRule: FailureRule<object> = {
     if (first === undefined || first.minHitRatio < hitRatio / 2) return null;
     const { downstream, minHitRatio, warmUtilization, coldUtilization } = first;
     return {
-      title: `A miss storm in ${node.name} overloads ${downstream.name}`,
+      title: `A miss storm in ${cache.name} overloads ${downstream.name}`,
       nodes: [downstream],
       overloads: downstream,
+      trigger: triggerOf(cache, "cold"),
       // Estimate: one flush, key-changing deployment, or mass expiry per year, lasting until load is shed.
-      budgetImpact: fails(minutesToShedLoad),
+      budgetImpact: fails(minutesToShedLoad, journeysOfWholeCache(node)),
       evidence: {
         hitRatio,
         saturatesBelowHitRatio: minHitRatio,
@@ -46,7 +50,7 @@ export const missStormRule: FailureRule<object> = {
         utilizationAtHalfTheHits: (coldUtilization + warmUtilization) / 2,
       },
       impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change empties the cache, load on ${downstream.name} reaches ${formatMultiple(coldUtilization)} its capacity.`,
-      detection: `${node.name} hit ratio below ${formatPercent((hitRatio + minHitRatio) / 2)}.`,
+      detection: `${hitRatioLabel(cache)} below ${formatPercent((hitRatio + minHitRatio) / 2)}.`,
       response: "Throttle cache misses, and warm the cache before restoring full traffic.",
       prevention: `Add jitter to TTLs, warm new caches, or size ${downstream.name} for half the hit ratio.`,
     };
