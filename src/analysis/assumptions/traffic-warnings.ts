@@ -4,7 +4,7 @@ import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/analy
 import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
 import { type Proposal, proposeConnections } from "#src/analysis/inference/propose-connections.ts";
 import { typedShare } from "#src/analysis/inference/rules/weighted-calls.ts";
-import { isStore, type SketchEdge, type SketchNode } from "#src/analysis/inference/sketch.ts";
+import { behindPooler, isStore, type SketchEdge, type SketchNode } from "#src/analysis/inference/sketch.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { applyEach } from "#src/core/design/commands/command-result.ts";
@@ -14,7 +14,7 @@ import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-co
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName, recordName } from "#src/core/design/names.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyProposal } from "./apply-proposal.ts";
@@ -179,6 +179,8 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
         fix: "Make those calls reads",
         apply: setOn(edges, "operation", "read"),
       };
+    case "unconnected-replica":
+      return describeUnconnectedReplicas(node, edges);
     case "waits-for-background":
       return {
         message: `Requests block on ${name}, which looks like background work.`,
@@ -206,6 +208,18 @@ function describePercentages(node: SketchNode, edges: readonly SketchEdge[]): De
     message: `${start}, so ${total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : "some of its requests make two calls"}.`,
     fix: "Make them add up to 100%",
     apply: inOrder(edges.map((edge) => setOn([edge], key, roundToDigits(Number(typedShare(edge)) / total, 6)))),
+  };
+}
+
+function describeUnconnectedReplicas(primary: SketchNode, reads: readonly SketchEdge[]): Description {
+  const replicas = unique(reads.map(({ target }) => behindPooler(target)));
+  const names = formatNameList(replicas.map(nameOf));
+  const problem = replicas.length > 1 ? "have no primary, so they get" : "has no primary, so it gets";
+  return {
+    message: `${names} ${problem} no writes and can't take over.`,
+    fix: `Connect ${nameOf(primary)} to ${names}`,
+    apply: (design) =>
+      applyEach(design, replicas, (current, target) => applyProposal(current, { source: primary, target })),
   };
 }
 

@@ -3,7 +3,7 @@ import { messageBrokerKinds } from "#library/families.ts";
 import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, onlyItem, sumBy, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
 import {
@@ -16,11 +16,12 @@ import {
   operationsOn,
 } from "./rules/node-traffic.ts";
 import { competingServices } from "./rules/node-types.ts";
-import { leadsToBackend, replicaReadsOfWriter } from "./rules/routing.ts";
+import { leadsToBackend, primariesCalledBy, replicaReadsOfWriter } from "./rules/routing.ts";
 import { serviceName } from "./rules/target-groups.ts";
 import { percentTolerance, percentTotal, routedTargets, typedShare } from "./rules/weighted-calls.ts";
 import {
   areInDifferentRegions,
+  behindPooler,
   createSketch,
   forwards,
   hasExplicitShare,
@@ -52,6 +53,8 @@ export type TrafficCheck =
   | "unconsumed"
   /** A component handles only writes, so it never uses its `edges` to read replicas. */
   | "unread-replica"
+  /** The replicas that `edges` call have no primary, and probably replicate this database. */
+  | "unconnected-replica"
   /** A queue divides events among different services. */
   | "split-events"
   /** Requests block on a change stream or a job over `edges`. */
@@ -81,6 +84,7 @@ const checks = [
   checkDeadEnd,
   checkData,
   checkReplicas,
+  checkReplication,
   checkBackground,
   checkRegion,
 ];
@@ -260,6 +264,27 @@ function checkReplicas(node: SketchNode, flows: readonly Flow[]): TrafficProblem
     flows.every((flow) => listedOn(edge, flow) === null && !edge.values.has("operation") && !uses(edge, flow)),
   );
   return idle.length === 0 ? [] : problem("unread-replica", node, idle, flows);
+}
+
+function checkReplication(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  // A replica could belong to any of several shards.
+  if (node.role !== "store" || node.kind === "shard") return [];
+  const callers = unique(node.incoming.flatMap(callersBefore));
+  const readers = callers.filter((caller) => onlyItem(primariesCalledBy(caller)) === node);
+  const reads = readers.flatMap(({ outgoing }) => outgoing.filter(callsUnconnectedReplica));
+  return reads.length === 0 ? [] : problem("unconnected-replica", node, reads, flows);
+}
+
+function callersBefore({ source }: SketchEdge): readonly SketchNode[] {
+  return behindPooler(source) === source ? [source] : source.incoming.map((edge) => edge.source);
+}
+
+/** A replica that a store or a broker feeds has its data, even without replication. */
+function callsUnconnectedReplica(edge: SketchEdge): boolean {
+  const { role, incoming } = behindPooler(edge.target);
+  const isFeed = (other: SketchEdge): boolean =>
+    isReplication(other) || isStore(other.source) || other.source.role === "broker";
+  return role === "replica" && isOrdinaryCall(edge) && !incoming.some(isFeed);
 }
 
 function checkBackground(node: SketchNode, flows: readonly TracedFlow[]): TrafficProblem[] {
