@@ -2,12 +2,11 @@ import { catalog } from "#library/catalog.ts";
 import { siblingShards } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { equalMembers, peersOf } from "#src/analysis/sets/equal-members.ts";
+import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { nodeNames } from "#src/core/design/names.ts";
-import { getOrCreate, groupBy, lookUpAll, maxBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, lookUpAll, maxBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { entryOf } from "./data-access.ts";
@@ -78,14 +77,6 @@ export function busiestPeerFactor(context: RemedyContext, node: ResolvedNode): n
 export function titleSubjectOf(design: Design, ids: readonly string[]): TitleSubject {
   const name = nameMembers(design, catalog, ids);
   return { name, each: ids.length > 1 ? `each of ${name}` : name };
-}
-
-/** Returns names for a list. Three or more members of a set are one item. */
-export function namesBySet(design: Design, ids: readonly string[]): readonly string[] {
-  const sets = groupBy(unique(ids), (id) => peersOf(design, catalog, id)[0]);
-  return [...sets.values()].flatMap((members) =>
-    members.length > 2 ? nameMembers(design, catalog, members) : nodeNames(design, members),
-  );
 }
 
 /** Returns the fields of a remedy that say which components it changes. */

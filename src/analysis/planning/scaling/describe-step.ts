@@ -1,5 +1,6 @@
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
-import { namesBySet, titleSubjectOf } from "#src/analysis/remedies/peers.ts";
+import { namesBySet } from "#src/analysis/metrics/equal-components.ts";
+import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import {
   isGradual,
   membersOf,
