@@ -2,7 +2,7 @@ import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { type Arrow, type Box, upstreamOf, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, nameTokensOf, upstreamOf } from "./drawing.ts";
 import type { NodeSet } from "./node-set.ts";
 import { isShard, isStateless, peerKey, sharedName } from "./peer-key.ts";
 
@@ -49,7 +49,7 @@ function balancedKey(call: Arrow): string | null {
   const { edge, source, target } = call;
   const { condition = "always", calls } = edge.settings ?? {};
   const journeys = typeof calls === "object" ? Object.keys(calls ?? {}) : [];
-  const name = source.kind.balancesTargets ? sharedName(target.kind, wordsOf(target)) : null;
+  const name = source.kind.balancesTargets ? sharedName(target.kind, nameTokensOf(target)) : null;
   const peers = groupOf(call) ?? name;
   return peers === null ? null : `${condition} ${journeys} ${peers}`;
 }
@@ -58,7 +58,7 @@ function balancedKey(call: Arrow): string | null {
 function sharedKey(call: Arrow): string | null {
   const { source, target } = call;
   if (source.kind.role === "broker") return null;
-  return groupOf(call) ?? (call.isShare ? peerKey(target.kind, wordsOf(target)) : null);
+  return groupOf(call) ?? (call.isShare ? peerKey(target.kind, nameTokensOf(target)) : null);
 }
 
 /** Returns the databases or caches to which a router sends keys, whatever their names. Null if it routes otherwise. */
@@ -104,7 +104,7 @@ function sortOf(call: Arrow, members: readonly Box[], picksOne: boolean): NodeSe
   if (kind.id === "cache") return "caches";
   if (!isStateless(kind)) return "shards";
   const isDivided = (member: Box): boolean =>
-    isShard(kind, wordsOf(member)) || [...wordsOf(member)].some((word) => divided.test(word));
+    isShard(kind, nameTokensOf(member)) || [...nameTokensOf(member)].some((word) => divided.test(word));
   return members.some(isDivided) || new Set(members.map(backendsOf)).size > 1 ? "shards" : "copies";
 }
 
@@ -119,7 +119,7 @@ function backendsOf(member: Box): string {
   const [, ...behind] = reachableFrom([member], ({ outgoing }) => outgoing.map(({ target }) => target));
   const keys = behind.map((box) => {
     const owner = upstreamOf(box) ?? box;
-    return (owner.kind.role === "store" ? null : peerKey(box.kind, wordsOf(box))) ?? owner.node.id;
+    return (owner.kind.role === "store" ? null : peerKey(box.kind, nameTokensOf(box))) ?? owner.node.id;
   });
   return unique(keys).sort().join();
 }

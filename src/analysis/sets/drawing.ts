@@ -22,7 +22,7 @@ export interface Arrow {
   readonly isShare: boolean;
 }
 
-/** The components and connections that can carry traffic, in file order. */
+/** The components and connections that aren't display-only, in file order. */
 export interface Drawing {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly arrows: readonly Arrow[];
@@ -47,7 +47,7 @@ export const drawingOf = memoize((design: Design, catalog: Catalog): Drawing => 
   return { boxes, arrows };
 });
 
-export function wordsOf({ node }: Box): Tokens {
+export function nameTokensOf({ node }: Box): Tokens {
   return tokenize(recordName(node));
 }
 

@@ -4,7 +4,7 @@ import { rateKeys } from "#src/core/design/guesses.ts";
 import { groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { type Division, divisionsAt } from "./divisions.ts";
-import { type Arrow, type Box, type Drawing, drawingOf, isLeftOpen, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, type Drawing, drawingOf, isLeftOpen, nameTokensOf } from "./drawing.ts";
 import { modeledDesign } from "./modeled-design.ts";
 import type { NodeSet, NodeSets } from "./node-set.ts";
 import { isNamedStandby } from "./peer-key.ts";
@@ -75,5 +75,5 @@ function toSet({ boxes }: Drawing, { sort, members, arrows }: Division): NodeSet
 function isStandby(member: Box, arrows: readonly Arrow[]): boolean {
   const own = arrows.filter(({ target }) => target === member);
   if (own.every(({ edge }) => edge.settings?.["weight"] === 0)) return true;
-  return isNamedStandby(wordsOf(member)) && arrows.every(({ edge }) => isLeftOpen(edge, rateKeys));
+  return isNamedStandby(nameTokensOf(member)) && arrows.every(({ edge }) => isLeftOpen(edge, rateKeys));
 }

@@ -3,7 +3,7 @@ import type { Catalog } from "#src/core/component-api/kind.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { rateKeys } from "#src/core/design/guesses.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, upstreamOf, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, nameTokensOf, upstreamOf } from "./drawing.ts";
 import { isNamedStandby, isStateless, sharedName } from "./peer-key.ts";
 
 export interface MisleadingArrows {
@@ -39,8 +39,8 @@ function isHeartbeat({ edge, source, target }: Arrow): boolean {
   const { kind } = source;
   if (kind !== target.kind || source === target || !isStateless(kind)) return false;
   if (!isLeftOpen(edge, [...rateKeys, "mode", "condition", "drawnOnly"])) return false;
-  if (sharedName(kind, wordsOf(source)) !== sharedName(kind, wordsOf(target))) return false;
-  if (isNamedStandby(wordsOf(source)) !== isNamedStandby(wordsOf(target))) return true;
+  if (sharedName(kind, nameTokensOf(source)) !== sharedName(kind, nameTokensOf(target))) return false;
+  if (isNamedStandby(nameTokensOf(source)) !== isNamedStandby(nameTokensOf(target))) return true;
   // Numbered services can call each other, and so can two tiers of balancers.
   return kind.role === "router" && shareCaller(source, target);
 }

@@ -2,7 +2,7 @@
 export interface NodeSet {
   /**
    * If a shard is down, its requests fail. A failed cache's keys move to the others, where they miss. Replicas and
-   * copies take over from each other.
+   * copies fail over to each other.
    */
   readonly sort: "shards" | "caches" | "replicas" | "copies";
   /** In file order. */

@@ -1,8 +1,8 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { baseName, hasAny, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 
-const standbyWords = tokenize("passive standby failover");
-const roleWords = tokenize("passive standby failover active primary");
+const standbyTokens = tokenize("passive standby failover");
+const roleTokens = tokenize("passive standby failover active primary");
 const cacheTier = /^l\d$/;
 
 /** Whether any instance of a type can serve any request, because it keeps no data. */
@@ -15,13 +15,13 @@ export function isShard(kind: ComponentKind, name: Tokens): boolean {
 }
 
 export function isNamedStandby(name: Tokens): boolean {
-  return hasAny(name, standbyWords);
+  return hasAny(name, standbyTokens);
 }
 
 /** Returns a name without its numbering, and without words such as "active" if the type keeps no data. */
 export function sharedName(kind: ComponentKind, name: Tokens): string {
   const words = baseName(name).split(" ");
-  return words.filter((word) => !isStateless(kind) || !roleWords.has(word)).join(" ");
+  return words.filter((word) => !isStateless(kind) || !roleTokens.has(word)).join(" ");
 }
 
 /** Returns 1 for "L1 cache", or null if the name has no tier. A request passes the tiers one after the other. */

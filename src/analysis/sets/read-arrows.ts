@@ -8,7 +8,7 @@ import { findMisleadingArrows } from "./misleading-arrows.ts";
 import { findShardLabels, leadsToShards, shardsInBox, withLabelSettings } from "./shard-labels.ts";
 
 /**
- * Reads the usual pictures of shards, replicas, and standbys as the systems that they show. It keeps every ID, and
+ * Reads the usual diagrams of shards, replicas, and standbys as the systems that they show. It keeps every ID, and
  * overrides only guesses. The result is never stored, so it also corrects the guesses of earlier releases.
  */
 export function readArrows(drawn: Design, catalog: Catalog): Design {
@@ -43,11 +43,11 @@ function withTrueDirections(design: Design, catalog: Catalog): Design {
 function shardShares({ node, outgoing: all }: Box): readonly DesignEdge[] {
   const outgoing = all.filter(leadsToShards);
   const shardsAt = (arrow: Arrow): number => shardsInBox(node.settings ?? {}, outgoing.indexOf(arrow), outgoing.length);
-  const unmarked = outgoing.filter((arrow) => statedShareOf(arrow) === null);
-  const remainder = Math.max(0, 1 - sumBy(outgoing, (arrow) => statedShareOf(arrow) ?? 0));
+  const unmarked = outgoing.filter((arrow) => userShareOf(arrow) === null);
+  const remainder = Math.max(0, 1 - sumBy(outgoing, (arrow) => userShareOf(arrow) ?? 0));
   return outgoing.map((arrow) => {
     const { edge, target } = arrow;
-    const weight = statedShareOf(arrow) ?? (remainder * shardsAt(arrow)) / sumBy(unmarked, shardsAt);
+    const weight = userShareOf(arrow) ?? (remainder * shardsAt(arrow)) / sumBy(unmarked, shardsAt);
     const isEven =
       unmarked.length === outgoing.length && outgoing.every((other) => shardsAt(other) === shardsAt(arrow));
     const settings: Settings = {
@@ -59,7 +59,7 @@ function shardShares({ node, outgoing: all }: Box): readonly DesignEdge[] {
   });
 }
 
-function statedShareOf({ edge }: Arrow): number | null {
+function userShareOf({ edge }: Arrow): number | null {
   if (isLeftOpen(edge, ["calls", "weight"])) return null;
   const share = edge.settings?.[isLeftOpen(edge, ["weight"]) ? "calls" : "weight"];
   return typeof share === "number" ? share : null;

@@ -2,7 +2,7 @@ import type { Catalog, ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { filterKeys, hasKeys, mapValues, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, wordsOf } from "./drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, nameTokensOf } from "./drawing.ts";
 import { isShard } from "./peer-key.ts";
 
 /** Marks a shard's setting that comes from the database above it. */
@@ -15,7 +15,8 @@ export const labelRule = "database";
 export const findShardLabels = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, readonly string[]> => {
   const labels = new Map<string, readonly string[]>();
   for (const box of drawingOf(design, catalog).boxes.values()) {
-    if (box.kind.role !== "store" || !box.outgoing.some(leadsToShards) || isShard(box.kind, wordsOf(box))) continue;
+    if (box.kind.role !== "store" || !box.outgoing.some(leadsToShards) || isShard(box.kind, nameTokensOf(box)))
+      continue;
     if (!box.outgoing.every((arrow) => leadsToShards(arrow) || isChangeStream(arrow))) continue;
     const shards = box.outgoing.filter(leadsToShards).flatMap(({ target }) => shardsAt(target));
     labels.set(box.node.id, unique(shards.map(({ node }) => node.id)));
@@ -32,7 +33,7 @@ export function leadsToShards({ edge, target, isShare }: Arrow): boolean {
 function shardsAt(box: Box): readonly Box[] {
   const isStore = ({ kind }: Box): boolean => kind.role === "store";
   if (box.kind.id === "shard-router") return box.outgoing.map(({ target }) => target).filter(isStore);
-  return isStore(box) && isShard(box.kind, wordsOf(box)) ? [box] : [];
+  return isStore(box) && isShard(box.kind, nameTokensOf(box)) ? [box] : [];
 }
 
 /** A new connection has no mode until inference guesses one. */
@@ -43,7 +44,7 @@ function isChangeStream({ edge, target }: Arrow): boolean {
   );
 }
 
-/** These settings describe how a database is divided, which the drawing shows. */
+/** These settings describe how a database is divided, which the diagram shows. */
 const layoutKeys: ReadonlySet<string> = new Set([
   "shards",
   "instances",

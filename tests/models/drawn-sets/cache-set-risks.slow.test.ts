@@ -7,7 +7,7 @@ import { failureEffects, failureOf } from "#src/analysis/risks/risk-failure.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { present } from "../design-reports.ts";
-import { app } from "./pictures.ts";
+import { app } from "./set-diagrams.ts";
 
 const drawn = (settings = ""): string => [1, 2, 3].map((number) => `cache ${number} ${settings}`).join(", ");
 

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bySize, range } from "#tests/support/sample-size.ts";
-import { app, measure, replicas, shards } from "./pictures.ts";
+import { app, measure, replicas, shards } from "./set-diagrams.ts";
 
 /** A text, and the ID of the member that fails. A counted form loses one instance. */
 type Side = readonly [text: string, member: string];

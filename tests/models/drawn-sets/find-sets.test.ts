@@ -71,8 +71,8 @@ describe("findSets", () => {
   });
 });
 
-it.each(["", "; api -> postgres: writes only"])("a balancer before replicas takes only the reads%s", (stated) => {
-  const text = `${app} -> postgres, lb; lb -> replica 1, replica 2; postgres -> replica 1, replica 2${stated}`;
+it.each(["", "; api -> postgres: writes only"])("a balancer before replicas takes only the reads%s", (setting) => {
+  const text = `${app} -> postgres, lb; lb -> replica 1, replica 2; postgres -> replica 1, replica 2${setting}`;
   expect(callRates(sketchFrom(text))).toMatchObject({ "api-to-postgresql": 100, "api-to-load-balancer": 900 });
 });
 

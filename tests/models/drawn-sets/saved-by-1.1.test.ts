@@ -1,9 +1,9 @@
-// Version 1.1 saved these pictures with wrong guesses. A file keeps them, and gets today's result.
+// Version 1.1 saved these diagrams with wrong guesses. A file keeps them, and gets today's result.
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readDesign } from "#src/api/api.ts";
-import { ratesOf } from "./pictures.ts";
+import { ratesOf } from "./set-diagrams.ts";
 
 const twoReplicas = { postgresql: 1000, "replica-1": 5500, "replica-2": 5500 };
 const standby = { "active-lb": 10_000, "passive-lb": 0, api: 10_000 };

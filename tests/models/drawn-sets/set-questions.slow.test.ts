@@ -7,7 +7,7 @@ import { analyze, readDesign } from "#src/api/api.ts";
 import { withAnswer } from "#src/io/plan-edit.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { present } from "../design-reports.ts";
-import { app, shards } from "./pictures.ts";
+import { app, shards } from "./set-diagrams.ts";
 
 const labeledShards = `${app} -> postgres -> ${shards}`;
 const shardIds = ["shard-1", "shard-2", "shard-3"];

@@ -5,7 +5,7 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { present } from "../design-reports.ts";
-import { ownReplicas, replicas, shards } from "./pictures.ts";
+import { ownReplicas, replicas, shards } from "./set-diagrams.ts";
 
 const app = "users reads 900/s writes 100/s -> api";
 

@@ -1,13 +1,13 @@
-// The pictures of system design textbooks. The expected results are model-labelled.
+// The diagrams of system design textbooks. The expected results are model-labelled.
 
 import { describe, expect, it } from "vitest";
 import { analyze, readDesign, whatIf } from "#src/api/api.ts";
 import type { Design } from "#src/api/types.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { present } from "../design-reports.ts";
-import { app, fixedAtTenTimes, ownReplicas, ratesOf, replicas, shards } from "./pictures.ts";
+import { app, fixedAtTenTimes, ownReplicas, ratesOf, replicas, shards } from "./set-diagrams.ts";
 
-interface Picture {
+interface Diagram {
   readonly name: string;
   readonly text: string;
   readonly rates: Readonly<Record<string, number>>;
@@ -32,7 +32,7 @@ const ofBoth = {
   alike: [shardIds, [...replicaIds, "replica-3"]],
 } as const;
 
-const pictures: readonly Picture[] = [
+const diagrams: readonly Diagram[] = [
   {
     name: "a balancer with three servers",
     text: `users 10k/s -> lb -> server 1, server 2, server 3; ${[1, 2, 3].map((n) => `server ${n} -> postgres`).join("; ")}`,
@@ -139,7 +139,7 @@ function failedFraction(design: Design, ids: readonly string[]): number {
   return sumBy(outcomes, ({ failedPerSecond }) => failedPerSecond) / total;
 }
 
-describe.each(pictures)("$name", ({ text, rates, outage: [down, failed], alike = [] }) => {
+describe.each(diagrams)("$name", ({ text, rates, outage: [down, failed], alike = [] }) => {
   const design = readDesign(text);
 
   it("has the textbook's rates", () => {

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { storeEdit } from "#src/analysis/appearance/views/store-edit.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import { type Arrow, type Box, drawingOf, isLeftOpen, wordsOf } from "#src/analysis/sets/drawing.ts";
+import { type Arrow, type Box, drawingOf, isLeftOpen, nameTokensOf } from "#src/analysis/sets/drawing.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
 import { isShard } from "#src/analysis/sets/peer-key.ts";
@@ -47,7 +47,7 @@ function pairWithCopies(
 function startsSet(box: Box): boolean {
   const { kind, incoming } = box;
   if (!incoming.every(canDivide)) return false;
-  if (kind.role === "replica" || isShard(kind, wordsOf(box))) return true;
+  if (kind.role === "replica" || isShard(kind, nameTokensOf(box))) return true;
   return incoming.some(({ source }) => source.kind.role === "router" && source.kind.balancesTargets);
 }
 
