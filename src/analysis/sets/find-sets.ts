@@ -74,6 +74,8 @@ function toSet({ boxes }: Drawing, { sort, members, arrows }: Division): NodeSet
 /** A share that the user set for any member overrides the names. */
 function isStandby(member: Box, arrows: readonly Arrow[]): boolean {
   const own = arrows.filter(({ target }) => target === member);
-  if (own.every(({ edge }) => edge.settings?.["weight"] === 0)) return true;
+  const hasNoWeight = ({ edge: { settings = {} }, isShare }: Arrow): boolean =>
+    settings["weight"] === 0 && (!isShare || Boolean(settings["targetGroup"]));
+  if (own.every(hasNoWeight)) return true;
   return isNamedStandby(nameTokensOf(member)) && arrows.every(({ edge }) => isLeftOpen(edge, rateKeys));
 }
