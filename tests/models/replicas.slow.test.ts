@@ -217,7 +217,7 @@ describe("a drawn replica of a sharded database", () => {
 
   it.each([
     [5000, 200, /^Run 3 .* per shard of /],
-    [2000, 2700, /^Move \w+ to 4 vCPUs/],
+    [2000, 2700, /^Move \w+(?:, with its replicas,)? to 4 vCPUs/],
   ])("fixes %d reads/s and %d writes/s with: %s", (reads, writes, title) => {
     for (const text of Object.values(pairOf(1, {}, reads, writes))) {
       const fix = present(reportOf(text).report.risks.find(({ rule }) => rule === "structure.saturated")?.fix);

@@ -1,11 +1,12 @@
 import { catalog } from "#library/catalog.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { NodeSet } from "#src/analysis/sets/node-set.ts";
 import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { excluding } from "#src/core/util/collections.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 
 export interface SetText {
   readonly label: "shards" | "traffic split" | "replicas" | "copies";
@@ -41,13 +42,25 @@ export function describeSet(design: Design, set: NodeSet): SetText {
         effect: "If one is down, the others serve its reads",
       };
     }
-    case "shards": {
-      const effect = "If one is down, its share of requests fails";
-      return kindOfNode(design, catalog, first)?.role === "store"
-        ? { label: "shards", statement: `${names} are shards`, effect }
-        : { label: "traffic split", statement: `${names} each get their own share, with no failover`, effect };
-    }
+    case "shards":
+      if (kindOfNode(design, catalog, first)?.role === "store")
+        return { label: "shards", statement: `${names} are shards`, effect: describeShardOutage(design, set) };
+      return {
+        label: "traffic split",
+        statement: `${names} each get their own share`,
+        effect: "If one is down, the others don't take its share",
+      };
   }
+}
+
+function describeShardOutage(design: Design, { members }: NodeSet): string {
+  const replicated = new Set(idsOf([...primariesOfReplicas(design, catalog).values()]));
+  const hasReplica = (id: string): boolean => {
+    const { standbys, replicasPerShard } = modeledDesign(design, catalog).nodes.get(id)?.settings ?? {};
+    return replicated.has(id) || Boolean(standbys) || Boolean(replicasPerShard);
+  };
+  const effect = "If one is down, its share of the data is unavailable";
+  return members.every(hasReplica) ? `${effect} until its replica takes over` : effect;
 }
 
 function describeFailover(design: Design, { members, standbys }: NodeSet): string {

@@ -71,7 +71,11 @@ export function leadToCopies(design: Design, first: ResolvedEdge, second: Resolv
   if (first.target === second.target) return true;
   const [name, otherName] = [serviceNameOf(design, first.target), serviceNameOf(design, second.target)];
   const isAlike = first.target.kind === second.target.kind && name === otherName;
-  if (first.source !== second.source) return isAlike;
+  if (first.source !== second.source) {
+    // If one router reaches both, its target groups decide.
+    const sibling = routableEdges(design, first.edge.source).find(({ target }) => target === second.target);
+    return sibling === undefined ? isAlike : leadToCopies(design, first, sibling);
+  }
   const { source } = first;
   if (first.copyGroup !== second.copyGroup) {
     if (source.kind.role === "router" && source.kind.category === "data") return true;

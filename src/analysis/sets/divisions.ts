@@ -101,11 +101,12 @@ function sortOf(call: Arrow, members: readonly Box[], picksOne: boolean): NodeSe
   const { kind } = call.target;
   if (kind.role === "replica") return "replicas";
   if (picksOne || groupOf(call) !== null || replicateToEachOther(members)) return "copies";
-  if (kind.id === "cache") return "caches";
+  const haveOwnBackends = new Set(members.map(backendsOf)).size > 1;
+  if (kind.id === "cache") return haveOwnBackends ? "shards" : "caches";
   if (!isStateless(kind)) return "shards";
   const isDivided = (member: Box): boolean =>
     isShard(kind, nameTokensOf(member)) || [...nameTokensOf(member)].some((word) => divided.test(word));
-  return members.some(isDivided) || new Set(members.map(backendsOf)).size > 1 ? "shards" : "copies";
+  return haveOwnBackends || members.some(isDivided) ? "shards" : "copies";
 }
 
 function replicateToEachOther(members: readonly Box[]): boolean {

@@ -10,7 +10,7 @@ test("changes a set from a member's inspector, in one undo step each", async () 
   const { select, session } = await renderEditor(sketchFrom("users 900/s -> api -> shard 1, shard 2, shard 3"));
   select("Shard 2");
   const inspector = await find("complementary", "Inspector");
-  await expectText(inspector, "Shard 1 to 3 are shards. If one is down, its share of requests fails.");
+  await expectText(inspector, "Shard 1 to 3 are shards. If one is down, its share of the data is unavailable.");
   const group = await find("group", "Shard 1 to 3");
   await click("radio", "Copies", group);
   await expectText(inspector, "Shard 1 to 3 are copies.");

@@ -68,7 +68,12 @@ const shardReplicas = sketch(
 
 describe("a set's guess", () => {
   it.each([
-    ["api -> shard 1, shard 2, shard 3", "Shard 1 to 3: shards", /its share of requests fails/, "copies,separate"],
+    [
+      "api -> shard 1, shard 2, shard 3",
+      "Shard 1 to 3: shards",
+      /its share of the data is unavailable/,
+      "copies,separate",
+    ],
     ["api -> cache 1, cache 2", "Cache 1 and Cache 2: shards", /keys move/, "copies,separate"],
     ["api -> search v1, search v2", "Search v1 and Search v2: traffic split", /its share/, "copies,separate"],
     ["lb -> server 1, server 2, server 3", "Server 1 to 3: copies", /others get its traffic/, "separate"],

@@ -14,7 +14,7 @@ import type {
   Verdict,
 } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -29,7 +29,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
-import { limitSubject } from "../equal-components.ts";
+import { equallyLoaded, limitSubject, subjectOfAll } from "../equal-components.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -204,16 +204,24 @@ export function describeUnprocessed(design: Design, { verdict, nodes }: Headline
   const { messages = [] } = verdict;
   const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
   if (worst === undefined) return null;
-  const [name, rate] = [nodeName(design, worst.node), formatRateOf(worst.perSecond, "messages")];
+  const equals = equallyLoaded(design, { nodes }, worst.node);
+  const alike = messages.filter(({ node, outcome }) => outcome === worst.outcome && equals.includes(node));
+  const { name } = subjectOfAll(design, unique(alike.map(({ node }) => node)));
+  const rate = formatRateOf(
+    sumBy(alike, ({ perSecond }) => perSecond),
+    "messages",
+  );
   const consumer = itemById(nodes, worst.node);
   const cause = limitOfConsumer(consumer);
-  const reason = cause === undefined ? "" : `, because ${nodeName(design, cause)} can't keep up`;
+  const reason = cause === undefined ? "" : `, because ${limitSubject(design, { nodes }, cause).name} can't keep up`;
   if (worst.outcome !== "backlog") return `${rate} for ${name} are ${worst.outcome}${reason}.`;
   const received = consumer?.backlog?.receivedPerSecond;
   const sentences = [
     `The backlog for ${name} grows by ${rate}${reason}.`,
-    isStarved(consumer, itemById(nodes, cause)) && `${name} waits so long for each call that it almost stops.`,
-    received !== undefined && `Only ${formatRateOf(received, "messages")} get past an overload upstream.`,
+    isStarved(consumer, itemById(nodes, cause)) &&
+      `${nodeName(design, worst.node)} waits so long for each call that it almost stops.`,
+    received !== undefined &&
+      `Only ${formatRateOf(alike.length * received, "messages")} get past an overload upstream.`,
   ];
   return joinNonEmpty(sentences, " ");
 }

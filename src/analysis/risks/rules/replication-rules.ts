@@ -97,7 +97,7 @@ function crashLossOf(node: NodeFacts, { requirements }: DesignFacts): Finding | 
     response: "Keep the old primary's log, and reconcile the writes that the new one lacks.",
     prevention: "Fail over to a synchronous standby, or set an RPO that allows this loss.",
     ...(standbys >= 0 && { fix: { ...nodeFix(`${action} ${name}`, node, change), action } }),
-    forSet: (members) => ({ title: `A failover of one of ${members.name} loses confirmed writes` }),
+    forSet: (members) => ({ title: `Failovers of ${members.name} lose confirmed writes` }),
   };
 }
 

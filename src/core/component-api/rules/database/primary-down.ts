@@ -3,6 +3,7 @@ import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/form
 import { failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { isSelfHosted, writersOf } from "../node-queries.ts";
+import { copiesOf } from "../proxy/targets.ts";
 import { nodeFix } from "../rule-helpers.ts";
 
 interface StoreWithPrimary {
@@ -28,7 +29,9 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
     const feeds = callers.filter(({ mode }) => mode === "replication").length;
     // A disaster recovery copy serves no requests, and catches up after its repair.
     const isIdleCopy = feeds > 0 && feeds === callers.length && node.readsPerSecond === 0;
-    if (store === null || (isIdleCopy && !isSinglePoint)) return null;
+    const requests = callers.filter(({ mode }) => mode !== "replication");
+    const hasCopy = requests.length > 0 && requests.every((call) => copiesOf(call).length > 1);
+    if (store === null || ((isIdleCopy || hasCopy) && !isSinglePoint)) return null;
     const { remedy, downMs, meetsTime } = store.oneLost;
     // A managed service replicates internally, even if the diagram shows no replicas.
     const hasNoReplica = remedy === "restart" && metrics.units === 1 && isSelfHosted(node);

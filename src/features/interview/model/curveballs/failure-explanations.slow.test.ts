@@ -40,7 +40,7 @@ test("an async replica fails requests until its failover, and loses writes that 
   const { event, result, after } = await prepare("ticket-booking", tickets, "holds-down");
   expect([outcomesOf(event), result.holds]).toEqual([["loses-data", "failover"], false]);
   expect(result.found).toMatch(
-    /^60,000 Hold seats requests fail during the 1\smin failover.*\(2 in total\).*can't be lost/,
+    /^60,000 Hold seats requests fail during the 1\smin failover.*\(4 in total\).*can't be lost/,
   );
   expect(result.advice).toContain("“Seats DB with a standby”");
   expect(after("Seats DB with a standby")).toMatchObject({ holds: true, found: expect.stringContaining("60,000") });
