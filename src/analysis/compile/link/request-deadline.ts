@@ -1,5 +1,7 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
+import { primaryOf, readReplicasOver } from "../resolve/replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 
 /** A request is assumed to fail after this long in one queue. It's the default timeout of NGINX and of an AWS ALB. */
@@ -12,8 +14,15 @@ export const maxRequestWaitMs = 60_000;
 export function requestDeadlineMs({ model, resolved, callsOfEdge }: CompiledDesign, station: number): number {
   const { node = -1, nominalServiceMs = 0, servers = 1 } = model.stations[station] ?? {};
   const owner = resolved.nodes[node];
-  if (!owner || !resolved.incoming[node]?.some((edge) => callerWaits(edge))) return Number.POSITIVE_INFINITY;
-  const upstream = upstreamEdges(resolved.edges, owner);
+  if (owner === undefined) return Number.POSITIVE_INFINITY;
+  // A replica's readers can be connected to its primary instead.
+  const primary = primaryOf(resolved, owner);
+  const viaPrimary = resolved.incoming[primary.index]?.filter((edge) =>
+    readReplicasOver(resolved, edge).includes(owner),
+  );
+  const calls = [...(resolved.incoming[node] ?? []), ...(viaPrimary ?? [])].filter((edge) => callerWaits(edge));
+  if (calls.length === 0) return Number.POSITIVE_INFINITY;
+  const upstream = unique(calls.map(({ target }) => target)).flatMap((callee) => upstreamEdges(resolved.edges, callee));
   // A timeout decides which requests fail. Their work stays queued for a while, and delays the recovery.
   const timeouts = upstream.flatMap(({ index }) => model.calls[callsOfEdge[index]?.[0] ?? -1]?.timeoutMs ?? []);
   // A queue of 50 requests is normal for a busy server, however slow they are.
