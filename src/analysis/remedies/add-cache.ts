@@ -54,8 +54,10 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
   const cached = excluding(readers, strong);
   const entries = entriesOf(context, database);
   const { name } = titleSubjectOf(context.design, nodeIdsOf(entries));
-  // A cache for several shards belongs to none of them.
+  const callers = unique(edges.map(({ source }) => source));
+  // A cache for several shards belongs to none of them, and a shared one to none of its callers.
   const owner = (entries.length > 1 ? readEdges[0]?.source : entries[0]) ?? database;
+  const namesake = entries.length > 1 && callers.length > 1 ? null : owner.node;
   // Each record of a batch invalidates a key. Query results expire instead, so for those, a batch is one call.
   const counted = isQueried(database) ? flows.map((flow) => ({ ...flow, records: 1 })) : flows;
   const readFraction = recordsPerSecond(counted.filter(isRead)) / recordsPerSecond(counted);
@@ -82,9 +84,9 @@ export function addCache(context: RemedyContext, database: ResolvedNode, busy = 
     apply(original) {
       const settings = { ...cacheSettings, hitRatio };
       const parent = containerFor(context, owner);
-      const added = addCompanion(original, owner.node, { kind: "cache", noun: "cache", settings, parent });
+      const added = addCompanion(original, namesake, { kind: "cache", noun: "cache", settings, parent });
       let design = withEntities(added.design, added.id, entitiesRead(context, database, cached));
-      for (const caller of new Set(edges.map(({ source }) => source))) {
+      for (const caller of callers) {
         const calls = edges.filter(({ source }) => source === caller);
         const reads = calls.filter(
           (edge) => readEdges.includes(edge) && readersOver(edge).some((journey) => cached.includes(journey)),
@@ -121,6 +123,8 @@ function isCached(context: RemedyContext, edge: ResolvedEdge): boolean {
 function canCheckCacheFirst(context: RemedyContext, edge: ResolvedEdge): boolean {
   const { source, mode, condition, transaction } = edge;
   if (source.kind.role !== "server" || mode !== "synchronous" || condition === "fallback" || transaction) return false;
+  // A primary takes reads over such a connection only while its replicas are down.
+  if (condition === "write") return false;
   // A call can name only one cache, so one that depends on several can't be kept independent of the new cache.
   return context.outgoing(source).every((other) => guardingCaches(other).length <= 1);
 }
@@ -133,8 +137,14 @@ interface Lookup {
   readonly cached: readonly Journey[];
 }
 
-/** Only requests that need the database look up the cache. */
-const lookupFraction = (readsPerRequest: number): number => Math.min(1, roundToDigits(readsPerRequest, 12) || 1);
+/** Only requests that need the database look up the cache. Rounded shares, such as three thirds, total just under 1. */
+function lookupFraction(readsPerRequest: number): number {
+  return roundToDigits(readsPerRequest, 9) >= 1 ? 1 : roundToDigits(readsPerRequest, 12) || 1;
+}
+
+function callsPerLookup(calls: number, lookups: number): number {
+  return roundToDigits(calls / lookups, 12);
+}
 
 function addLookup(
   context: RemedyContext,
@@ -156,7 +166,8 @@ function addLookup(
     Object.fromEntries(journeys.map((journey) => [journey.id, count(journey)]));
   let design = original;
   for (const edge of context.outgoing(caller)) {
-    const calls = byJourney(journeysOf(context.flowsOver(edge)), (each) => meanCalls(edge, each.id) / fractionOf(each));
+    const countOf = (journey: Journey): number => callsPerLookup(meanCalls(edge, journey.id), fractionOf(journey));
+    const calls = byJourney(journeysOf(context.flowsOver(edge)), countOf);
     const changes = guarded.includes(edge)
       ? { ...guardedBy(context, edge, cacheId, cached), ...(isPartial && { calls }) }
       : unaffectedByCache(context, edge);
@@ -212,7 +223,7 @@ function addToRoutes(
     const resolved = edgesForJourney(context.outgoing(node), id);
     const fraction = lookupFraction(sumBy(reads, (call) => call.calls ?? 1));
     const guarded = calls.map((call, index): RouteCall => {
-      const perLookup = fraction < 1 && { calls: (call.calls ?? 1) / fraction };
+      const perLookup = fraction < 1 && { calls: callsPerLookup(call.calls ?? 1, fraction) };
       if (reads.includes(call)) return { ...call, condition: "miss", of: cacheId, ...perLookup };
       const { of = null, target } = resolved.find(({ callIndex }) => callIndex === index) ?? {};
       if (of !== null) return { ...call, of };

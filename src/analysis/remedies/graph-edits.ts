@@ -9,6 +9,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { definedFields, lookUpAll } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 
 /** Settings to set. An undefined value removes the setting, along with its uncertainty range. */
 type SettingChanges = Readonly<Record<string, JsonValue | undefined>>;
@@ -55,14 +56,14 @@ export function companionName(design: Design, { id, name = id }: DesignNode, nou
   return uniqueNodeName(design, `${name.slice(0, limits.labelLength - 20)} ${noun}`);
 }
 
-/** Adds a component that serves `owner`, in the given container. */
+/** Adds a component that serves `owner`, in the given container. Without an owner, the noun is its whole name. */
 export function addCompanion(
   design: Design,
-  owner: DesignNode,
+  owner: DesignNode | null,
   { kind, noun, settings, parent }: { kind: string; noun: string; settings: Settings; parent: string | undefined },
 ): { readonly design: Design; readonly id: string } {
-  const id = nextId(design, `${owner.id.slice(0, 36)}-${noun}`);
-  const name = companionName(design, owner, noun);
+  const id = nextId(design, owner === null ? noun : `${owner.id.slice(0, 36)}-${noun}`);
+  const name = owner === null ? uniqueNodeName(design, capitalize(noun)) : companionName(design, owner, noun);
   const node = { id, kind, name, settings, ...definedFields({ parent }) };
   return { design: { ...design, nodes: put(design.nodes, node) }, id };
 }

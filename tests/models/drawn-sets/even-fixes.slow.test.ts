@@ -6,6 +6,7 @@ import { capacityFixes } from "#src/analysis/advice/questions/capacity-fixes.ts"
 import { combineFixes } from "#src/analysis/advice/questions/combine-fixes.ts";
 import { overloadedBy } from "#src/analysis/advice/questions/timed-marks.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
@@ -13,13 +14,16 @@ import { reportForRules } from "#src/analysis/report/full-report.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
 import { timedImpact } from "#src/analysis/transient/timed-impact.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { findById, runToEnd } from "#src/core/util/collections.ts";
+import { findById, runToEnd, sumBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { formatExperimentName } from "#src/features/guide/model/experiments/describe-experiment.ts";
 import { runExperiments } from "#src/features/guide/model/experiments/run-experiments.ts";
+import { present } from "#tests/models/design-reports.ts";
 import { unwrap } from "#tests/models/scaling/forum.ts";
+import { applyMove } from "#tests/models/scaling/offers.ts";
+import { callRates } from "#tests/support/call-rates.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 const load = 10;
@@ -130,6 +134,24 @@ describe("a fix for a set", () => {
   test("adds one cache for all shards", () => {
     const added = fixesFor(`${app} -> ${shards}`).flatMap(({ edits }) => edits.flatMap((edit) => edit.newNodes ?? []));
     expect(added.map(({ name }) => name)).toEqual(["API cache"]);
+  });
+
+  test.each([
+    ["Cache", `${web} -> lb -> server 1, server 2 -> ${shards}`],
+    ["API cache", `${app} -> ${shards}, ${replicas}, replica 3; ${ownReplicas}`],
+  ])("adds %s without setting the shards' shares", (name, text) => {
+    const design = sketchFrom(text);
+    const cached = inferTraffic(present(applyMove(design, { type: "cache", node: "shard-1" })));
+    expect([...cached.nodes.values()].at(-1)?.name).toBe(name);
+    expect([...cached.edges.values()].filter((edge) => "calls" in userSettings(edge))).toEqual([]);
+    const callsToData = (measured: Design): number => {
+      const rates = callRates(measured);
+      const isCall = ({ source, target }: DesignEdge) =>
+        /^(api|server)/.test(source) && /^(shard|replica)/.test(target);
+      return sumBy([...measured.edges.values()].filter(isCall), ({ id }) => rates[id] ?? 0);
+    };
+    // 90% of the requests are reads, and 80% of those hit.
+    expect(callsToData(cached) / callsToData(design)).toBeCloseTo(0.28, 3);
   });
 
   test("adds no cache if the database that names the shards holds orders", () => {
