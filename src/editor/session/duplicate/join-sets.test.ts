@@ -15,6 +15,7 @@ import { nextId } from "#src/core/design/ids.ts";
 import { connectionName, nodeName } from "#src/core/design/names.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { applyMove } from "#tests/models/scaling/offers.ts";
 import { callRates } from "#tests/support/call-rates.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -73,6 +74,7 @@ const diagrams: readonly (readonly [
   ["shards", "shard #", (n) => `api -> shard ${n}`, app],
   ["shards under a database", "shard #", (n) => `postgres -> shard ${n}`, `${app} -> postgres`],
   ["servers", "server #", (n) => `lb -> server ${n} -> redis, postgres`, balancer],
+  ["workers", "worker #", (n) => `queue -> worker ${n} -> shard 1, shard 2`, `${app} -> queue`],
   ["replicas", "replica #", (n) => `postgres -> replica ${n}`, `${app} -> postgres`],
   ["called replicas", "replica #", (n) => `postgres -> replica ${n}; api -> replica ${n}`, `${app} -> postgres`],
   ["backward replicas", "replica #", (n) => `api -> replica ${n} -> postgres`, `${app} -> postgres`],
@@ -128,10 +130,44 @@ it("keeps a target group that the user set", () => {
   expect(findSets(after, catalog).get("orders-db")?.members).toHaveLength(3);
 });
 
+it("gives a shard's copy its share after a fix added a cache", () => {
+  const design = sketchFrom(`${balancer} -> service 1, service 2 -> shard 1, shard 2, shard 3`);
+  const cached = applyMove(design, { type: "cache", node: "shard-1" }) ?? design;
+  const rates = ratesByName(duplicate(cached, "shard 3"));
+  expect(rates).toMatchObject({ "service 1 → shard 1": 420, "service 2 → shard 4": 420 });
+});
+
 it("leaves a replica with its own shard", () => {
   const design = sketchFrom(`${app} -> shard 1, shard 2; shard 1 -> replica 1`);
   const added = Object.keys(ratesByName(duplicate(design, "shard 1"))).slice(design.edges.size);
   expect(added).toEqual(["api → shard 3"]);
+});
+
+it.each([
+  ["called", "api -> replica #; shard @ -> replica #"],
+  ["backward", "api -> replica # -> shard @"],
+])("gives a shard's copy its share of reads and writes beside %s replicas", (_, line) => {
+  const replicas = numbered(4, (n) => line.replaceAll("#", `${n}`).replace("@", `${Math.ceil(n / 2)}`));
+  const design = sketchFrom(`${app} -> shard 1, shard 2; ${replicas}`);
+  for (const original of [design, withRoutes(design)]) {
+    const once = duplicate(original, "shard 2");
+    expect(once.edges.size).toBe(design.edges.size + 1);
+    expect(ratesByName(once)).toMatchObject({ "api → shard 1": 400, "api → shard 3": 4000, "api → replica 1": 1800 });
+    const twice = ratesByName(duplicate(once, "shard 3"));
+    expect(twice).toMatchObject({ "api → shard 3": 3000, "api → shard 4": 3000, "api → replica 4": 1350 });
+  }
+});
+
+it.each([
+  ["users -> api -> shard 1", "shard 1"],
+  ["api -> shard 1, shard 2", "shard 2"],
+  ["users -> api -> cache 1, cache 2", "cache 2"],
+  [`${app}; worker -> shard 1`, "shard 1"],
+])("connects the copy before any traffic reaches %s", (text, name) => {
+  const design = sketchFrom(text);
+  const after = duplicate(design, name);
+  expect(after.edges.size).toBe(design.edges.size + 1);
+  expect(after.journeys).toEqual(design.journeys);
 });
 
 it.each([

@@ -4,10 +4,11 @@ import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { type Arrow, type Box, drawingOf, isLeftOpen, nameTokensOf } from "#src/analysis/sets/drawing.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
+import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import { isShard } from "#src/analysis/sets/peer-key.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { type CommandResult, omit } from "#src/core/design/commands/command-result.ts";
-import type { Command, Design, Table } from "#src/core/design/document.ts";
+import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
 import { idsOf, lookUpAll, mapValues } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -27,7 +28,8 @@ export function joiningSets<Args>(command: Command<Args>, fragment: Fragment): C
     ]);
     const before = diagram.shown?.main ?? diagram;
     const boxes = lookUpAll(drawingOf(before, catalog).boxes, idsOf(fragment.nodes));
-    const isMember = ({ node }: Box): boolean => findSets(before, catalog).has(node.id);
+    const readings = boxes.length === 0 ? [] : [before, withTrialTraffic(before)];
+    const isMember = ({ node }: Box): boolean => readings.some((design) => findSets(design, catalog).has(node.id));
     const members = boxes.filter((box) => isMember(box) || startsSet(box)).map(({ node }) => node.id);
     return members.length === 0 ? drawn : join({ before, copied: stored.value, copyIds }, members);
   };
@@ -48,7 +50,8 @@ function startsSet(box: Box): boolean {
   const { kind, incoming } = box;
   if (!incoming.every(canDivide)) return false;
   if (kind.role === "replica" || isShard(kind, nameTokensOf(box))) return true;
-  return incoming.some(({ source }) => source.kind.role === "router" && source.kind.balancesTargets);
+  const balancers = incoming.map(({ source }) => source.kind).filter(({ balancesTargets }) => balancesTargets);
+  return balancers.some(({ role }) => role === "router" || (role === "broker" && kind.role === "server"));
 }
 
 /** A caller with a fixed count of calls would make them twice. */
@@ -56,9 +59,18 @@ function canDivide({ edge, source, isShare }: Arrow): boolean {
   return source.kind.role === "router" || isStoreRole(source.kind.role) || isLeftOpen(edge, ["calls"]) || isShare;
 }
 
-/** No route lists a copy's connections yet, and inference guesses no shares at a caller that every route lists. */
-function withoutRoutes(design: Design): Design {
-  const journeys = mapValues(design.journeys, (journey) => omit(journey, "route"));
+/**
+ * Guesses the shares at every caller. Inference skips one that every route lists, or that no traffic reaches yet. So
+ * this drops the routes, and starts a journey at each entry point that has none.
+ */
+function withTrialTraffic(design: Design): Design {
+  const journeys = new Map<string, Journey>(mapValues(design.journeys, (journey) => omit(journey, "route")));
+  const sources = new Set([...journeys.values()].map(({ source }) => source));
+  for (const [source, { incoming, outgoing }] of drawingOf(modeledDesign(design, catalog), catalog).boxes) {
+    if (incoming.length > 0 || outgoing.length === 0 || sources.has(source)) continue;
+    const id = `trial ${source}`;
+    journeys.set(id, { id, source, ratePerSecond: 1 });
+  }
   return inferTraffic({ ...design, journeys });
 }
 
@@ -68,7 +80,7 @@ function join(duplication: Duplication, members: readonly string[]): CommandResu
   if (members.length === 0) return succeed(copied);
   const connected = connectCopies(duplication, members);
   if (!connected.ok) return connected;
-  const inferred = withoutRoutes(connected.value.copied);
+  const inferred = withTrialTraffic(connected.value.copied);
   const isPeer = (id: string): boolean => peersOf(inferred, catalog, id).includes(copyIds.get(id) ?? "");
   const joined = members.filter((id) => isPeer(id) || hasNoShare(connected.value, inferred, id));
   if (joined.length < members.length) return join(duplication, joined);

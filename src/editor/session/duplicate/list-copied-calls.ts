@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
-import { mapRecords, withField } from "#src/core/design/commands/command-result.ts";
+import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
+import { mapRecords, omit, withField } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { kindOfNode } from "#src/core/design/queries.ts";
+import { edgesFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { type RouteCall, type RouteEntry, withListedCalls } from "#src/core/design/route.ts";
 import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -18,9 +18,10 @@ export function listCopiedCalls(duplication: Duplication, inferred: Design): Des
   const journeys = mapRecords(copied.journeys, (journey) => {
     let changed = journey;
     for (const entry of before.journeys.get(journey.id)?.route ?? []) {
-      if (!entry.calls.some(({ edge }) => copyIds.has(edge))) continue;
+      const atCaller = withReplicaStandIns(duplication, entry.caller);
+      if (!entry.calls.some(({ edge }) => atCaller.copyIds.has(edge))) continue;
       const copyId = copyIds.get(entry.caller);
-      const calls = copyId === undefined ? shareCalls(duplication, inferred, entry) : moveCalls(copyIds, entry);
+      const calls = copyId === undefined ? shareCalls(atCaller, inferred, entry) : moveCalls(copyIds, entry);
       changed = withListedCalls(changed, copyId ?? entry.caller, calls);
     }
     return changed;
@@ -47,7 +48,7 @@ function shareCalls(duplication: Duplication, inferred: Design, { caller, calls 
     return [members, operation, condition, path].join(" ");
   };
   const groups = groupBy(calls, keyOf);
-  return calls.flatMap((call) => {
+  const shared = calls.flatMap((call) => {
     const group = groups.get(keyOf(call)) ?? [];
     if (!group.some(({ edge }) => copyIds.has(edge))) return call;
     // Without shares in the route, a router follows the weights, and any other caller calls every member.
@@ -57,6 +58,7 @@ function shareCalls(duplication: Duplication, inferred: Design, { caller, calls 
     const edge = copyIds.get(call.edge);
     return edge === undefined ? call : [call, { ...call, edge }];
   });
+  return mergeShares(before, shared);
 }
 
 /** Returns one of the calls to a set, and its copy. The set's total and the user's percentages stay as they are. */
@@ -78,10 +80,36 @@ function countOf({ calls = 1 }: RouteCall): number {
   return calls;
 }
 
-/** Returns a component's set. The replicas of all shards are one set if a shard was duplicated with its replica. */
+/** Returns a component's set. If a shard was duplicated, the replicas of all shards count as part of the shards' set. */
 function membersWith(design: Design, copyIds: Duplication["copyIds"], id: string): readonly string[] {
-  const peers = peersOf(design, catalog, id);
-  const setOf = (peer: string): readonly string[] => findSets(design, catalog).get(peer)?.members ?? [peer];
-  const hasNewShard = peers.some((peer) => copyIds.has(peer) && !setOf(peer).includes(copyIds.get(peer) ?? ""));
-  return hasNewShard ? peers : setOf(id);
+  const setOf = (member: string): readonly string[] => findSets(design, catalog).get(member)?.members ?? [member];
+  const shards = setOf(primariesOfReplicas(design, catalog).get(id)?.id ?? id);
+  const hasNewShard = shards.some((shard) => shards.includes(copyIds.get(shard) ?? ""));
+  return hasNewShard ? shards : setOf(id);
+}
+
+/** A shard's copy serves its own reads. So the connection to it also stands for those to the original's replicas. */
+function withReplicaStandIns(duplication: Duplication, caller: string): Duplication {
+  const { before } = duplication;
+  const copyIds = new Map(duplication.copyIds);
+  const edges = edgesFrom(before, caller).filter(({ source }) => !copyIds.has(source));
+  for (const { id, target } of edges) {
+    const primary = primariesOfReplicas(before, catalog).get(target);
+    const toPrimary = edges.find((edge) => edge.target === primary?.id);
+    const copyId = copyIds.get(toPrimary?.id ?? "");
+    if (copyId !== undefined && !copyIds.has(target)) copyIds.set(id, copyId);
+  }
+  return { ...duplication, copyIds };
+}
+
+/** Adds up the shares that a new connection gets from several originals. */
+function mergeShares(before: Design, calls: readonly RouteCall[]): readonly RouteCall[] {
+  const isNewShare = (call: RouteCall): boolean => !before.edges.has(call.edge) && countOf(call) < 1;
+  const keyOf = (call: RouteCall): string => JSON.stringify(omit(call, "calls"));
+  const groups = groupBy(calls.filter(isNewShare), keyOf);
+  return calls.flatMap((call) => {
+    const group = groups.get(keyOf(call));
+    if (group === undefined || !isNewShare(call)) return call;
+    return call === group.at(-1) ? { ...call, calls: roundToDigits(sumBy(group, countOf), 12) } : [];
+  });
 }
