@@ -8,7 +8,7 @@ import { componentGuesses } from "./component-guesses.ts";
 import { connectionGuess } from "./connection-guess.ts";
 import { type Guess, guessId, isMinor } from "./guess.ts";
 import { rateGuesses } from "./rate-guesses.ts";
-import { setGuess, targetGuess } from "./target-guess.ts";
+import { setGuess, targetGuesses } from "./target-guess.ts";
 import { traitGuess } from "./trait-guess.ts";
 
 /** Maps each `guessId` to whether an alternative changes the verdict. Omits guesses that were too expensive to test. */
@@ -26,7 +26,7 @@ export function listGuesses(design: Design, report: Edges, changes: VerdictChang
     ...rateGuesses(design),
     ...[...new Set(findSets(design, catalog).values())].flatMap((set) => setGuess(design, set) ?? []),
     ...[...design.edges.values()].flatMap((edge) => connectionGuess(design, edge, reports.get(edge.id)) ?? []),
-    ...[...design.nodes.values()].flatMap((node) => targetGuess(design, node) ?? []),
+    ...targetGuesses(design),
     ...[...modeledDesign(design, catalog).nodes.values()].flatMap((node) => componentGuesses(design, node)),
     ...[...design.nodes.values(), ...design.edges.values(), ...design.journeys.values()].flatMap(
       (owner) => traitGuess(design, owner) ?? [],

@@ -1,12 +1,13 @@
 import { catalog } from "#library/catalog.ts";
 import { groupKeyOf, routedCalls, takeGroupName } from "#src/analysis/inference/rules/target-groups.ts";
+import type { SketchEdge } from "#src/analysis/inference/sketch.ts";
 import { isLeftOpen } from "#src/analysis/sets/drawing.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
 import type { NodeSet } from "#src/analysis/sets/node-set.ts";
 import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/document.ts";
 import { isGuessed, rateKeys, userSettings } from "#src/core/design/guesses.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { idsOf, keyBy, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
@@ -21,10 +22,24 @@ interface TargetGroups {
   readonly choices: readonly Alternative[];
 }
 
+function routedCallsAt(design: Design, id: string): readonly SketchEdge[] {
+  const router = sketchCaller(design, id);
+  return router === undefined ? [] : routedCalls(router);
+}
+
+/** Returns the connections to a router's targets from every member of its set. */
+function edgesToSameTargets(design: Design, id: string): readonly DesignEdge[] {
+  const edgesAt = (router: string): readonly DesignEdge[] => routedCallsAt(design, router).map(({ record }) => record);
+  const targets = new Set(edgesAt(id).map(({ target }) => target));
+  const routers = findSets(design, catalog).get(id)?.members ?? [id];
+  const edgesByRouter = routers.map((router) => edgesAt(router).filter(({ target }) => targets.has(target)));
+  // A member that reaches only one of the targets has no choice among them.
+  return edgesByRouter.filter(({ length }) => length > 1).flat();
+}
+
 /** Describes which of a router's targets are copies. Returns null if it has no choice of target. */
 export function describeTargetGroups(design: Design, node: DesignNode): TargetGroups | null {
-  const router = sketchCaller(design, node.id);
-  const calls = router === undefined ? [] : routedCalls(router);
+  const calls = routedCallsAt(design, node.id);
   if (new Set(calls.map(({ target }) => target)).size < 2) return null;
   const groups = new Map<string, Set<string>>();
   for (const call of calls) {
@@ -33,7 +48,7 @@ export function describeTargetGroups(design: Design, node: DesignNode): TargetGr
   }
   const copies = [...groups.values()].filter(({ size }) => size > 1);
   const lists = copies.map((ids) => nodeNames(design, [...ids]).join(" and "));
-  const choices = groupChoices(design, idsOf(calls.map(({ record }) => record)));
+  const choices = groupChoices(design, idsOf(edgesToSameTargets(design, node.id)));
   const sets = unique(calls.map(({ record }) => findSets(design, catalog).get(record.target)));
   const withStandby = sets.length === 1 ? sets.find((set) => set?.standbys.length) : undefined;
   const failover = withStandby && describeSet(design, withStandby).effect;
@@ -80,13 +95,28 @@ const reasons: Readonly<Record<TargetGroups["label"], string>> = {
   "some copies": "match only in part by name and database",
 };
 
-/** Returns one guess for the target groups of all of a router's connections. */
+/** Lists the guesses about routers' targets, without those that another member's guess covers. */
+export function targetGuesses(design: Design): readonly Guess[] {
+  const covered = new Set<string>();
+  return [...design.nodes.values()].flatMap((node) => {
+    const guess = targetGuess(design, node);
+    const edgeIds = Object.keys(guess?.values ?? {});
+    if (guess === null || edgeIds.every((id) => covered.has(id))) return [];
+    for (const id of edgeIds) covered.add(id);
+    return guess;
+  });
+}
+
+/** Returns one guess for the target groups of a router's connections, and of its set's to the same targets. */
 export function targetGuess(design: Design, node: DesignNode): Guess | null {
-  const guessed = callsAt(design, "source", node.id).filter((edge) => isGuessed(edge, "targetGroup"));
-  const groups = guessed.length === 0 ? null : describeTargetGroups(design, node);
+  const hasGuessedGroup = (edge: DesignEdge): boolean => isGuessed(edge, "targetGroup");
+  const own = callsAt(design, "source", node.id).filter(hasGuessedGroup);
+  const groups = own.length === 0 ? null : describeTargetGroups(design, node);
   if (groups === null) return null;
   const { label, effect, choices } = groups;
-  const name = nodeName(design, node.id);
+  const others = edgesToSameTargets(design, node.id).filter(({ source }) => source !== node.id);
+  const guessed = [...own, ...others.filter(hasGuessedGroup)];
+  const name = nameSet(design, unique(guessed.map(({ source }) => source)));
   return {
     type: "targets",
     record: node.id,

@@ -8,6 +8,7 @@ import { acceptGuesses, replaceGuess } from "#src/analysis/assumptions/decide-gu
 import { type Guess, guessId } from "#src/analysis/assumptions/guess.ts";
 import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
 import { setChoicesOf } from "#src/analysis/assumptions/set-choices.ts";
+import { describeTargetGroups } from "#src/analysis/assumptions/target-guess.ts";
 import { formatTrafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { findSets } from "#src/analysis/sets/find-sets.ts";
@@ -112,6 +113,25 @@ describe("a set's guess", () => {
     const design = sketch("api -> orders db 1, orders db 2, users db 1, users db 2");
     const changed = choose(choose(design, "orders-db-1", "copies"), "users-db-1", "copies");
     expect(findSets(changed, catalog).get("users-db-1")?.members).toEqual(["users-db-1", "users-db-2"]);
+  });
+
+  it("applies a router's choice of targets to its copies", () => {
+    const design = sketch("lb -> gateway 1, gateway 2 -> service 1, service 2, service 3, service 4");
+    const describeAt = (id: string, shown: Design) =>
+      present(describeTargetGroups(shown, present(shown.nodes.get(id))));
+    let changed = design;
+    for (const { label, values } of describeAt("gateway-1", design).choices) {
+      changed = present(valueOrNull(replaceGuess(changed, { type: "targets", record: "gateway-1", values })));
+      expect(describeAt("gateway-2", changed).label).toBe(label);
+    }
+  });
+
+  it("is one guess about the targets of a set of routers", () => {
+    const design = sketch("lb -> gateway 1, gateway 2 -> api 1, api 2");
+    const targetGuessesOf = (shown: Design) => guessesOf(shown).filter(({ type }) => type === "targets");
+    const guesses = targetGuessesOf(design);
+    expect(guesses.map(({ subject }) => subject)).toEqual(["Targets of Gateway 1 and Gateway 2"]);
+    expect(targetGuessesOf(present(valueOrNull(acceptGuesses(design, { guesses }))))).toEqual([]);
   });
 
   it("keeps a member's share if the user changes its connection's other guess", () => {
