@@ -111,7 +111,7 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   const modeled = facts.inherited ? { ...node, settings: { ...node.settings, ...facts.inherited } } : node;
   const sized = withoutReplacedStandbys(modeled, facts.drawnReaders);
   const caption = cardCaption(sized, kind, inputs);
-  const count = machineCount(sized, kind, metrics?.instances);
+  const count = machineCount(sized, kind, facts.replicaInstances ?? metrics?.instances);
   const zoneCount = zoneSpread(sized, kind, facts.zoneCount, count);
   const card: CardAppearance = {
     ...plainAppearance(node, kind),
@@ -210,7 +210,7 @@ export function withCaption(card: CardAppearance, caption: string): CardAppearan
 }
 
 function cardCaption(node: DesignNode, kind: ComponentKind, { facts, metrics, reportFacts }: CardInputs): string {
-  const caption = nodeCaption(node, kind, metrics?.instances);
+  const caption = nodeCaption(node, kind, facts.replicaInstances ?? metrics?.instances);
   if (reportFacts?.hitRatio !== undefined && kind.resolve(node.settings)["hitRatio"] === null)
     return withHitRate(caption, reportFacts.hitRatio);
   if (caption !== "1 primary") return caption;

@@ -1,4 +1,4 @@
-import { drawnReaders } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { drawnReaders, replicatedShards } from "#src/analysis/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { zoneCountOf } from "#src/analysis/compile/resolve/zone-placement.ts";
 import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
@@ -25,6 +25,8 @@ export interface DesignFacts {
   readonly zoneCount: number | null;
   /** Set for a database that is only the label of this many shards. */
   readonly labeledShards?: number;
+  /** Set for a replica of several shards: its instances on all of them. */
+  readonly replicaInstances?: number;
   /** The settings that a shard gets from its label. */
   readonly inherited?: Settings;
 }
@@ -63,6 +65,7 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
     const { id, settings } = node;
     const isConsumer = roleOf(id) === "server" && hasOnlyBrokerCallers.get(id) === true;
     const shards = labels.get(id);
+    const shardCount = replicatedShards(design, catalog, id);
     const inherited = filterKeys(settings ?? {}, (key) => node.guessed?.[key] === labelRule);
     const facts: DesignFacts = {
       journeyCount: journeyCounts.get(id) ?? 0,
@@ -71,6 +74,7 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
       drawnReaders: drawnReaders(design, catalog, id),
       zoneCount: zoneCountOf(design, node, settings?.["zones"] ?? zonesOfPrimary.get(id)),
       ...(shards && { labeledShards: Math.max(shards.length, Number(settings?.["shards"] ?? 1)) }),
+      ...(shardCount > 1 && { replicaInstances: shardCount * Number(settings?.["instances"] ?? 1) }),
       ...(hasKeys(inherited) && { inherited }),
     };
     return getOrCreate(internedFacts, JSON.stringify(facts), () => facts);

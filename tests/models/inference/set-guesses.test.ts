@@ -189,6 +189,14 @@ describe("labels and cards", () => {
     expect(labelOf(replicaBalancer, "api-to-postgresql")).toBe("writes only");
   });
 
+  it.each(["shard x3", "postgres (3 shards)"])("count a replica of %s without the full report", (primary) => {
+    const design = sketch(`api -> ${primary} -> replica 1`);
+    const node = present(design.nodes.get("replica-1"));
+    const facts = designFactsOf(design, catalog, node.id);
+    const card = cardAppearance(node, present(catalog.get(node.kind)), { facts });
+    expect(card).toMatchObject({ subtitle: "1 replica per shard", machineCount: 3 });
+  });
+
   it.each([labeled, oldLabeled])("show only a label's traffic, and its machine on the shards", (design) => {
     const [label, shard] = ["postgresql", "shard-1"].map((id) => {
       const node = present(design.nodes.get(id));
