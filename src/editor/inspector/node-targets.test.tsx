@@ -18,7 +18,7 @@ test("changes a set from a member's inspector, in one undo step each", async () 
   await expectText(inspector, "Shard 1 to 3 are separate components.");
   expect(within(group).getByRole("radio", { name: "Separate" })).toHaveFocus();
   await click("radio", "Shards", group);
-  await expectText(inspector, "Set (guessed)");
+  await expectText(inspector, "Similar components (guessed)");
   act(() => void session.undo());
   await expectText(inspector, "Shard 1 to 3 are separate components.");
 });

@@ -41,7 +41,7 @@ export function NodeSetSection({ node: { id } }: { readonly node: DesignNode }):
   const set = findSets(design, catalog).get(id);
   const isGuessed = set !== undefined && choices.length > 0 && isSetGuessed(design, set);
   return (
-    <InspectorSection title={isGuessed ? "Set (guessed)" : "Set"}>
+    <InspectorSection title={isGuessed ? "Similar components (guessed)" : "Similar components"}>
       <GroupChoice
         name={names}
         undoLabel={`Change set of ${names}`}
