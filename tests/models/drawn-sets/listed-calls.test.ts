@@ -37,7 +37,7 @@ describe("a drawn set", () => {
     expect(membersIn(listed)).toEqual(membersIn(design));
     for (const target of findSets(design, catalog).keys()) {
       const failedIn = (each: Design) =>
-        solve(each, 1, [{ type: "down", target }]).report.journeys.map(({ errorRate }) => errorRate.toFixed(6));
+        solve(each, 1, [{ type: "down", target }]).report.journeys.map(({ errorRate }) => errorRate?.toFixed(6));
       expect(failedIn(listed), target).toEqual(failedIn(design));
     }
   });
