@@ -39,14 +39,14 @@ export const ownWritesVisible = toggle({
   advanced: true,
 });
 
-export const hotShardShare = optionalQuantity({
+const hotShardShare = optionalQuantity({
   title: "Hot shard share",
   ...ratioRange,
   help: "Percentage of traffic that the busiest shard gets. The other shards split the rest evenly. If not set, the spread of each entity's shard key decides. A value below an even split gives all shards the same traffic.",
   group,
 });
 
-export const shardKey = text({
+const shardKey = text({
   title: "Shard key",
   default: "",
   help: "The field that determines a record's shard, such as user_id. It applies to each entity that the store holds, unless the entity has its own. A read by another field asks every shard.",

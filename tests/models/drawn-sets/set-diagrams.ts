@@ -16,7 +16,7 @@ export function ratesOf(design: Design): Record<string, number> {
 }
 
 /** Returns the smallest outage of a component: one instance or shard, or all of it if it has only one. */
-export function outageOf(design: Design, id: string) {
+function outageOf(design: Design, id: string) {
   return present(whatIf(design).consequences?.find(({ loss }) => loss.target === id));
 }
 
