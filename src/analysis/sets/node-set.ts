@@ -1,8 +1,8 @@
 /** Components of one type among which a caller divides its requests. A set is derived, and never stored. */
 export interface NodeSet {
   /**
-   * If a shard is down, its requests fail. A failed cache's keys move to the others, where they miss. Replicas and
-   * copies fail over to each other.
+   * If a shard is down, its requests fail. A failed cache's keys move to the others, where they miss. The other
+   * two sorts have failover.
    */
   readonly sort: "shards" | "caches" | "replicas" | "copies";
   /** In file order. */

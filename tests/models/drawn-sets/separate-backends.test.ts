@@ -21,7 +21,7 @@ it("lists different services as different, if two gateways reach each of them", 
   expect(handlersOf(design, "users").all.map(({ label }) => label)).toEqual(["Service 1", "Service 2"]);
 });
 
-it("reports no failed queries for a database whose copy takes over", () => {
+it("reports no failed queries for a database that fails over within its target group", () => {
   const { risks } = analyze(readDesign(`${app}; api -> db 1: target group: a; api -> db 2: target group: a`));
   expect(risks.map(({ rule }) => rule)).not.toContain("database.primary-down");
 });
@@ -30,4 +30,10 @@ it("adds up the backlogs of equal workers", () => {
   const text = "users writes 900/s -> api -> queue -> worker 1 x1, worker 2 x1";
   // Each handles 100 messages/s.
   expect(analyze(readDesign(text)).answer.text).toMatch(/backlog for the two workers grows by 700\smessages/);
+});
+
+it("names only the copy that makes a call without a timeout", () => {
+  const text = "users 900/s -> lb -> server 1, server 2; server 1 -> cache 1; server 2 -> cache 2";
+  const risk = analyze(readDesign(text)).risks.find(({ rule }) => rule === "structure.no-circuit-breaker");
+  expect(risk?.title).toBe("Server 1 has no timeout for Cache 1");
 });

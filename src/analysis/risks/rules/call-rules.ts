@@ -161,8 +161,9 @@ export const noCircuitBreaker: StructuralRule = {
     const minutesPerYear = downtimeMinutes(worst.to.metrics.availability);
     const sloMs = waitedFor.length > 0 ? latencySloMsOf(worst) : 0;
     const callers = unprotected.map(({ from }) => from.id);
-    const callees = unprotected.map(({ to }) => to.id);
-    const subject = equalsSubject(resolved.design, worst.from.id, callers);
+    const callees = unprotected.flatMap(({ from, to }) => (from === worst.from ? to.id : []));
+    const sameCallers = unprotected.flatMap(({ from, to }) => (to === worst.to ? from.id : []));
+    const subject = equalsSubject(resolved.design, worst.from.id, sameCallers);
     return [
       {
         nodes: [worst.from, worst.to],
