@@ -1,8 +1,9 @@
 import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.ts";
+import { isNearlyEqual } from "#src/analysis/metrics/equal-components.ts";
 import { formatFailure, mostThrottledOf, sloBeforeOverloads } from "#src/analysis/metrics/text/format-verdict.ts";
 import { needsFix, overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { holdsData } from "#src/analysis/remedies/data-access.ts";
-import { isAboutEqual, titleSubjectOf } from "#src/analysis/remedies/peers.ts";
+import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import { withCheckedRisks } from "#src/analysis/report/full-report.ts";
 import { refinedReport, refineMetrics } from "#src/analysis/report/refined-report.ts";
 import { findExceededLimit } from "#src/analysis/risks/exceeded-limit.ts";
@@ -132,7 +133,7 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
   function describe(): ComponentFix {
     const changed = required(variant, "variant").design;
     const notes = [note, describeRemaining(changed, after), ...runToEnd(describeWorsenedAnswers(state, changed))];
-    const alike = relief.nodes.filter((id) => isAboutEqual(utilizationOf(after, id), utilization));
+    const alike = relief.nodes.filter((id) => isNearlyEqual(utilizationOf(after, id), utilization));
     const highest = Math.max(...alike.map((id) => utilizationOf(after, id)));
     const outcome = `${formatUtilization(highest)} utilization for ${titleSubjectOf(design, alike).name}`;
     const text = { title, shortTitle, outcome, note: joinNonEmpty(notes, " "), tradeOff };

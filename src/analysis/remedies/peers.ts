@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { siblingShards } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { isNearlyEqual } from "#src/analysis/metrics/equal-components.ts";
 import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
@@ -13,13 +14,6 @@ import { entryOf } from "./data-access.ts";
 import { scaleEnteredCost, updateNode } from "./graph-edits.ts";
 import type { Remedy, TitleFor, TitleSubject } from "./remedy.ts";
 import { isRead, isWrite, type RemedyContext, recordsPerSecond } from "./remedy-context.ts";
-
-/** Shares such as 33%, 33%, and 34% are meant to be equal. */
-const tolerance = 0.05;
-
-export function isAboutEqual(first: number, second: number): boolean {
-  return first === second || Math.abs(first - second) <= tolerance * Math.max(first, second);
-}
 
 export function nodeIdsOf(nodes: readonly ResolvedNode[]): readonly string[] {
   return nodes.map(({ node }) => node.id);
@@ -52,7 +46,7 @@ export function areAlike(context: RemedyContext, first: ResolvedNode, second: Re
   if (replicasOf(resolved, first).length !== replicasOf(resolved, second).length) return false;
   const own = trafficOf(context, first);
   const other = trafficOf(context, second);
-  return (["reads", "writes", "work"] as const).every((measure) => isAboutEqual(own[measure], other[measure]));
+  return (["reads", "writes", "work"] as const).every((measure) => isNearlyEqual(own[measure], other[measure]));
 }
 
 /** Returns the members of a node's set that a fix changes with it, in file order. It includes the node. */
