@@ -40,7 +40,7 @@ const diagrams: readonly Diagram[] = [
     callees: { Client: ["Load balancer"], "Load balancer": servers },
     rates: each(servers, "3,330"),
     down: "Service 1",
-    impact: survives,
+    impact: /^For 1\smin, 33% of requests fail because health checks/,
   },
   {
     title: "two balancers",
