@@ -1,0 +1,14 @@
+import { guess, isSync, type Sketch, type SketchEdge } from "../sketch.ts";
+
+function isStatedAlways({ values, rules }: SketchEdge): boolean {
+  return values.get("condition") === "always" && !rules.has("condition");
+}
+
+/** At a gateway, Always can only mean a call in addition to the one that it routes, unless every target says it. */
+export function guessCallsBeforeRouting({ edges }: Sketch): void {
+  for (const edge of edges) {
+    const isRouted = edge.source.kind === "api-gateway" && isSync(edge) && !edge.values.has("weight");
+    if (!isRouted || !isStatedAlways(edge) || edge.source.outgoing.every(isStatedAlways)) continue;
+    guess(edge, "beforeRouting", true, "check");
+  }
+}
