@@ -2,7 +2,7 @@ import { formatCallDetails } from "#src/analysis/assumptions/guessed-traffic.ts"
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
-import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, listedCalls, type RouteCall, withoutCallMarks } from "#src/core/design/route.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -89,7 +89,7 @@ function describeCallChanges(
   before: Design,
   after: Design,
 ): readonly string[] {
-  if (sameJson(earlier, later)) return [];
+  if (sameJson(earlier?.map(withoutCallMarks), later?.map(withoutCallMarks))) return [];
   const name = nodeName(after, id);
   if (later === null) return [`${name} follows its connections`];
   const targets = formatTargets(after, later);
@@ -98,7 +98,7 @@ function describeCallChanges(
   if (oldTargets !== targets) return [`${name} now calls ${targets} (was ${oldTargets})`];
   return later.flatMap((call, index) => {
     const previous = earlier[index] ?? call;
-    if (sameJson(previous, call)) return [];
+    if (sameJson(withoutCallMarks(previous), withoutCallMarks(call))) return [];
     const [from, to] = [previous, call].map((each) => formatCallDetails(after, each) || "defaults");
     const details = from === to ? "" : ` (${from} → ${to})`;
     return `call from ${name} to ${formatTargets(after, [call])} changed${details}`;

@@ -39,7 +39,7 @@ export function fixOf(design: Design, remedy: Pick<Remedy, "title" | "apply">): 
     edgeSources: Object.fromEntries(movedAt("source").map(({ id, source }) => [id, source])),
     holdings: changedHoldings(design.entities, entities),
     routeCalls: [...journeys.values()].flatMap(({ id, route = [] }) =>
-      route.filter((entry) => isReplaced(id, entry)).map((entry) => ({ ...entry, journey: id })),
+      route.filter((entry) => isReplaced(id, entry)).map(({ caller, calls }) => ({ caller, calls, journey: id })),
     ),
   };
   const edit = Object.fromEntries(Object.entries(fields).filter(([, field]) => hasKeys(field)));

@@ -1,6 +1,6 @@
 import * as v from "valibot";
-import { integerIn, positive, ratio, recordOf } from "./schema-builders.ts";
-import { byDefinition, optionalQuantity, published, quantity } from "./setting-builders.ts";
+import { flag, integerIn, oneOf, positive, ratio, recordOf } from "./schema-builders.ts";
+import { byDefinition, optionalQuantity, published, quantity, sparseSetting } from "./setting-builders.ts";
 
 const group = "Circuit breaker";
 const hystrix = published("Netflix Hystrix, Configuration.", "vendor", "2026-12");
@@ -90,4 +90,19 @@ export const circuitBreakerSchema = recordOf({
   openMs: v.exactOptional(positive),
   halfOpenCalls: v.exactOptional(integerIn({ least: 1 })),
   failuresInRow: v.exactOptional(v.nullable(integerIn({ least: 1 }))),
+});
+
+const flagOrSettings = v.pipe(
+  oneOf([flag, circuitBreakerSchema], (input) => (typeof input === "boolean" ? flag : circuitBreakerSchema)),
+  v.metadata(v.getMetadata(flag)),
+);
+
+export const circuitBreakerSetting = sparseSetting(flagOrSettings, {
+  title: "Circuit breaker",
+  help: "Fails fast if the error rate is high. By default, the breaker opens for 5 s if 50% of at least 20 calls fail within 10 s, then allows one probe. Each caller instance has a separate breaker.",
+  default: false,
+  optional: true,
+  source: published("Netflix Hystrix defaults", "vendor", "2026-12"),
+  advanced: true,
+  group: "Failures",
 });

@@ -3,7 +3,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { Entity, EntityUse } from "./entities/entity.ts";
 import { listedHolders, withHolders } from "./entities/holders.ts";
 import { isPlainRecord, ownField } from "./json-value.ts";
-import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
+import { type HasRoute, listedCalls, type Route, type RouteCall, type RouteEntry } from "./route.ts";
 
 /** Object fields that are merged key by key instead of replaced, with the number of nested levels to merge. */
 const mergeDepths: ReadonlyMap<string, number> = new Map([
@@ -131,8 +131,17 @@ function mergeRoutes(current: HasRoute, before: HasRoute, after: HasRoute, onCon
       now && old && next
         ? mergeCalls(byUse(now), byUse(old), byUse(next), onConflict)
         : mergeChangedFields({ calls: now }, { calls: old }, { calls: next }, onConflict).calls;
-    return calls === undefined ? [] : [{ caller, calls }];
+    if (calls === undefined) return [];
+    const skips = mergeSkips(versions.map(({ route }) => route?.find((entry) => entry.caller === caller)?.skips));
+    return [skips === undefined ? { caller, calls } : { caller, calls, skips }];
   });
+}
+
+/** If either side has no `skips`, the next edit derives them from the merged calls. */
+function mergeSkips([current, before = [], after]: readonly RouteEntry["skips"][]): RouteEntry["skips"] {
+  if (current === undefined || after === undefined) return undefined;
+  const kept = excluding(current, excluding(before, after));
+  return unique([...kept, ...excluding(after, before)]);
 }
 
 type CallsByUse = Readonly<Record<string, RouteCall>>;

@@ -1,11 +1,12 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { listedCalls, type Route, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
+import { listedCalls, type Route, type RouteCall, withListedCalls, withoutCallMarks } from "#src/core/design/route.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import type { Layer } from "./build-nodes.ts";
 
 /** Sorts the fields, because saving a design can reorder them. */
 function checksumOf(calls: readonly RouteCall[]): string {
-  return checksum(JSON.stringify(calls.map((call) => Object.entries(call).sort())));
+  const stated = calls.filter(({ joined }) => joined !== true).map(withoutCallMarks);
+  return checksum(JSON.stringify(stated.map((call) => Object.entries(call).sort())));
 }
 
 /** Returns the lists of calls that the user set or changed. */

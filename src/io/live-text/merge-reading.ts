@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { clearReplacedRates } from "#src/analysis/editing/journeys/clear-unread.ts";
+import { deriveCalls } from "#src/analysis/editing/journeys/derive-calls.ts";
 import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { applyChange, diffDesigns, type TableChange } from "#src/core/design/change.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
@@ -17,6 +18,7 @@ import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { ItemRef } from "#src/core/design/removed/removed-items.ts";
+import { withoutMarks } from "#src/core/design/route.ts";
 import { definedFields, indexById, lookUpAll, mapValues, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -105,7 +107,9 @@ export const mergeReading: Command<MergeArgs> = (original, args) => {
     ...(isReordered(edges) && { edges: inTextOrder(draft.edges, after.edges) }),
     ...(isReordered(journeys) && { journeys: inTextOrder(draft.journeys, after.journeys) }),
   });
-  const inferred = updateGuesses(original, removeOutdatedTitles(base, merged));
+  const edited = removeOutdatedTitles(base, merged);
+  // In a file, a block lists all of its calls, whatever was added later.
+  const inferred = isLiteral ? updateGuesses(original, withoutMarks(edited)) : deriveCalls(original, edited);
   const design = clearReplacedRates(base, inferred, after);
   const checked = upsertRecords(design, { records: new Draft(design).changes(base), kinds: kindDirectory });
   return checked.ok ? succeed(design) : checked;

@@ -174,6 +174,13 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.path":
     "Lets calls through one router reach different targets. A call starts on this path, or on path 1. A router or proxy makes the call only for requests on this path.",
   "journeys.route.calls.parallel": "Adjacent calls with the same number run in parallel.",
+  "journeys.route.calls.overrides":
+    "The keys that the journey sets itself. After an edit, the others get their edge's values. Without `skips`, it's every key that differs.",
+  "journeys.route.calls.joined": "If true, the whole call is derived from its edge again after each edit.",
+  "journeys.route.skips":
+    "IDs of the edges that the journey leaves out. After an edit, the caller's other edges join if their settings carry the journey. Default: all that aren't listed.",
+  "journeys.totalPerSecond":
+    "The client's peak rate in all of its journeys. The rates that inference divides are derived from it.",
   "journeys.uses": "The entities that the journey reads or writes. It skips stores that hold only other entities.",
   "journeys.uses.entity": "ID of the entity.",
   "journeys.uses.operation": "Default: the journey's operation.",

@@ -1,4 +1,4 @@
-import { type ReactElement, useEffect, useMemo } from "react";
+import { type ReactElement, useEffect, useMemo, useRef } from "react";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { stopTracing, type Trace, tracePreviewSlice, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
@@ -17,7 +17,9 @@ import {
   describeTrace,
   finishTracing,
   needsConnection,
+  openForkOf,
   previewOf,
+  withForkAnswer,
   withoutLastStep,
 } from "./trace-steps.ts";
 import { useTraceInput } from "./use-trace-input.ts";
@@ -31,17 +33,23 @@ export function TraceBar({ trace }: { readonly trace: Trace }): ReactElement {
   usePublish(tracePreviewSlice, path);
   useTraceInput(tools);
   useEffect(() => revealAndFocusItem(tools, trace.sourceId), [tools, trace.sourceId]);
-  const buttons = [
-    ["Back", "Backspace", "Remove the last step", () => uiStore(session).set(traceSlice, withoutLastStep(trace))],
-    ["Done", "Enter", "Set the route", () => finishTracing(session, trace)],
-    ["Cancel", "Escape", "Keep the current route", () => stopTracing(session)],
-  ] as const;
+  const update = (changed: Trace): void => uiStore(session).set(traceSlice, changed);
+  const isAsking = openForkOf(design, trace) !== null;
+  const back = ["Back", "Backspace", "Remove the last step", () => update(withoutLastStep(trace))] as const;
+  const done = ["Done", "Enter", "Set the route", () => finishTracing(session, trace)] as const;
+  const cancel = ["Cancel", "Escape", "Keep the current route", () => stopTracing(session)] as const;
+  const buttons = isAsking ? [back, cancel] : [back, done, cancel];
   return (
-    <section className={classNames(barStyles["bar"], styles["bar"])} aria-label="Trace path">
+    <section
+      className={classNames(barStyles["bar"], styles["bar"])}
+      aria-label="Trace path"
+      data-asking={isAsking || undefined}
+    >
       <b translate="no">{journeyName(design, trace.journeyId)}</b>
       <p role="status" data-error={error !== null || undefined}>
         {error === null ? describeTrace(design, trace) : `${error} Press Backspace to remove the step.`}
       </p>
+      {isAsking && <ForkAnswers trace={trace} onAnswer={update} />}
       {buttons.map(([label, shortcut, hint, run]) => (
         <Tooltip key={label} content={hint} shortcut={shortcut}>
           <button
@@ -59,6 +67,38 @@ export function TraceBar({ trace }: { readonly trace: Trace }): ReactElement {
       ))}
       <TraceMarks trace={trace} />
     </section>
+  );
+}
+
+const forkAnswers = [
+  { fork: "check", label: "Before routing, on every request" },
+  { fork: "request", label: "A second request" },
+] as const;
+
+interface ForkAnswersProps {
+  readonly trace: Trace;
+  readonly onAnswer: (answered: Trace) => void;
+}
+
+function ForkAnswers({ trace, onAnswer }: ForkAnswersProps): ReactElement {
+  const group = useRef<HTMLDivElement>(null);
+  useEffect(() => group.current?.querySelector("button")?.focus(), []);
+  return (
+    <div ref={group} className={styles["answers"]}>
+      {forkAnswers.map(({ fork, label }) => (
+        <button
+          key={fork}
+          type="button"
+          className={barStyles["toggle"]}
+          onClick={() => {
+            onAnswer(withForkAnswer(trace, fork));
+            focusItem(currentStepOf(trace));
+          }}
+        >
+          {label}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -1,7 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
 import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
-import { callersUpFrom, type TracedCall, tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
+import { callersUpFrom, type Fork, findFork, type TracedCall } from "#src/analysis/editing/journeys/trace-forks.ts";
+import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
 import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { passThroughPath, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -32,6 +33,7 @@ function sendersOf(design: Design, { callerId, targetId }: TracedCall): readonly
 
 /** Adds a call to a component, or branches from it if it's already a step. */
 export function withStep(design: Design, trace: Trace, targetId: string): Trace {
+  if (openForkOf(design, trace) !== null) return trace;
   const { calls, sourceId, branchId } = trace;
   const passing = calls.find((call) => sendersOf(design, call).includes(targetId));
   if (passing !== undefined || targetId === sourceId) return { ...trace, branchId: passing?.callerId ?? sourceId };
@@ -49,6 +51,16 @@ export function withStep(design: Design, trace: Trace, targetId: string): Trace 
 function makesCalls(design: Design, id: string): boolean {
   const role = kindOfNode(design, catalog, id)?.role;
   return role === "server" || role === "router" || routableEdges(design, id).length > 0;
+}
+
+/** Returns the fork that the user must decide before the trace goes on, or null. */
+export function openForkOf(design: Design, { calls }: Trace): Fork | null {
+  return calls.at(-1)?.fork === undefined ? findFork(design, calls) : null;
+}
+
+export function withForkAnswer(trace: Trace, fork: NonNullable<TracedCall["fork"]>): Trace {
+  const last = trace.calls.at(-1);
+  return last === undefined ? trace : { ...trace, calls: trace.calls.with(-1, { ...last, fork }) };
 }
 
 export function withoutLastStep(trace: Trace): Trace {
@@ -79,6 +91,9 @@ export function previewOf(stored: Design, { journeyId: id, sourceId, calls }: Tr
 export function describeTrace(design: Design, trace: Trace): string {
   const last = trace.calls.at(-1);
   const current = nodeName(design, currentStepOf(trace));
+  const fork = openForkOf(design, trace);
+  if (fork !== null)
+    return `${nodeName(design, fork.routerId)} routes each request to one service. How is ${nodeName(design, fork.firstServiceId)} called?`;
   if (last === undefined || trace.branchId !== null)
     return `Click what ${current} calls, or use the arrow keys and Space.`;
   const connection = needsConnection(design, last) ? " over a new connection" : "";
@@ -86,7 +101,9 @@ export function describeTrace(design: Design, trace: Trace): string {
 }
 
 /** Makes the traced calls the journey's route, in one undo step. A trace without steps changes nothing. */
-export function finishTracing(session: Session, { journeyId, calls }: Trace): void {
+export function finishTracing(session: Session, trace: Trace): void {
+  if (openForkOf(session.getDesign(), trace) !== null) return;
+  const { journeyId, calls } = trace;
   const before = asJourney(session.getDesign(), journeyId);
   const name = journeyName(session.getDesign(), journeyId);
   if (calls.length > 0) {

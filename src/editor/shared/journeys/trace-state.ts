@@ -1,5 +1,5 @@
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
-import type { TracedCall } from "#src/analysis/editing/journeys/trace-path.ts";
+import type { TracedCall } from "#src/analysis/editing/journeys/trace-forks.ts";
 import type { JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";

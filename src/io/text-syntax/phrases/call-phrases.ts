@@ -45,6 +45,7 @@ export const callPhrases: readonly CallPhrase[] = [
     suffixes: [suffix(String.raw`target\sgroup\s([^\s,;:]+)`, ([targetGroup = ""]) => ({ targetGroup }))],
   },
   fixedPhrase("always", "condition", "always", "For every request"),
+  fixedPhrase("before routing", "beforeRouting", true, "A router makes this call, then picks another target"),
   fixedPhrase(
     "async",
     "mode",

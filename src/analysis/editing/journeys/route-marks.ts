@@ -1,0 +1,90 @@
+import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
+import { picksOneTarget } from "#src/analysis/compile/resolve/copies.ts";
+import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { omit, withField } from "#src/core/design/commands/command-result.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
+import { excluding, nonEmpty, unique } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { withImpliedFields } from "./implied-calls.ts";
+
+/** A journey's list of calls for one component, with the design whose connections it refers to. */
+export interface CallList {
+  readonly design: Design;
+  readonly journey: Journey;
+  readonly entry: RouteEntry;
+}
+
+/** Whether a request makes a call in addition to the caller's other calls, and not instead of one. */
+function isAdditional(design: Design, call: ResolvedEdge): boolean {
+  const { source, isAdmissionCheck } = call;
+  const picks = picksOneTarget(source) || source.kind.role === "source" || forwardsRequests(design, source);
+  const isSideCall = source.kind.role !== "broker" && !callerWaits(call);
+  return !picks || isAdmissionCheck || isSideCall;
+}
+
+export function additionalEdgeIds(design: Design, caller: string): readonly string[] {
+  const additional = routableEdges(design, caller).filter((call) => isAdditional(design, call));
+  return additional.map(({ edge }) => edge.id);
+}
+
+export function edgeIdsOf(calls: readonly RouteCall[]): readonly string[] {
+  return calls.map(({ edge }) => edge);
+}
+
+/** Returns a call as it is if its journey says nothing about it: with the values that are stated on its connection. */
+export function followedCall(design: Design, journey: Journey, edge: string): RouteCall {
+  const { source = "", target = "" } = design.edges.get(edge) ?? {};
+  const [call = { edge }] = withImpliedFields(design, journey, { source, target, first: [{ edge }] });
+  // A router's percentage divides all of its traffic, but this journey has chosen its target.
+  const isShare = (call.calls ?? 1) < 1 && !additionalEdgeIds(design, source).includes(edge);
+  return isShare ? omit(call, "calls") : call;
+}
+
+/**
+ * Returns a list with all of its `skips` and `overrides`. A list without `skips` is complete as it stands: it leaves
+ * out the caller's other connections, and owns each value that differs from its connection's.
+ * @param earlier The marked list before an edit. Then only what the edit changed is new.
+ */
+export function markedEntry(list: CallList, earlier?: RouteEntry): RouteEntry {
+  const { design, entry } = list;
+  const { caller } = entry;
+  const decided =
+    entry.skips ??
+    (earlier === undefined
+      ? additionalEdgeIds(design, caller)
+      : [...(earlier.skips ?? []), ...edgeIdsOf(earlier.calls)]);
+  // A connection that's deleted and drawn again can get the same ID.
+  const existing = routableEdges(design, caller).flatMap(({ edge }) => (decided.includes(edge.id) ? edge.id : []));
+  const skips = excluding(existing, edgeIdsOf(entry.calls));
+  if (entry.skips !== undefined) return { ...entry, skips };
+  const calls = entry.calls.map((call, index) => markedCall(list, call, counterpartOf(entry.calls, index, earlier)));
+  return { caller, calls, skips };
+}
+
+/** A list can use a connection several times, so calls match by their position among those. */
+function counterpartOf(calls: readonly RouteCall[], index: number, earlier?: RouteEntry): RouteCall | undefined {
+  const isSameEdge = ({ edge }: RouteCall): boolean => edge === calls[index]?.edge;
+  const position = calls.slice(0, index).filter(isSameEdge).length;
+  return earlier?.calls.filter(isSameEdge)[position];
+}
+
+function markedCall(list: CallList, call: RouteCall, earlier: RouteCall | undefined): RouteCall {
+  const isUntouched = earlier === undefined || sameJson(call, earlier);
+  if (call.joined === true && (isUntouched || earlier.joined !== true)) return call;
+  const followed = followedCall(list.design, list.journey, call.edge);
+  const isOwn = (key: FollowedKey): boolean => {
+    if (earlier === undefined) return call.overrides?.includes(key) === true || call[key] !== followed[key];
+    if (earlier.joined === true || earlier[key] !== call[key]) return call[key] !== followed[key];
+    return unique([...(earlier.overrides ?? []), ...(call.overrides ?? [])]).includes(key);
+  };
+  return withField(omit(call, "joined"), "overrides", nonEmpty(followedKeys.filter(isOwn)));
+}
+
+/** Removes a marked list's `skips` and `overrides` if its calls imply them, so that most routes are stored without. */
+export function withoutImpliedMarks(list: CallList): RouteEntry {
+  const { caller, calls } = list.entry;
+  const plain = { caller, calls: calls.map((call) => omit(call, "overrides")) };
+  return sameJson(markedEntry({ ...list, entry: plain }), list.entry) ? plain : list.entry;
+}
