@@ -1,0 +1,310 @@
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
+import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
+import { setJourneyOperation, setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
+import { applyRate } from "#src/editor/canvas/journey/edit-rate.ts";
+import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.ts";
+import { finishTracing, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
+import { createNode } from "#src/editor/shared/components/node-creation.ts";
+import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
+import { applyCellRate, reportTotalChange } from "#src/editor/shared/journeys/apply-cell-rate.ts";
+import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
+import type { Trace } from "#src/editor/shared/journeys/trace-state.ts";
+import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { openEditableSession } from "#tests/support/editor/editable-session.ts";
+import { callsPerRequest } from "./oracle.ts";
+import type { Plan, Step } from "./plans.ts";
+import { auth, gateway, hitRatio, type Known, keyOf, type Link, type System } from "./systems.ts";
+
+const changeJourney: Command<{ journeyId: string; fields: Partial<Journey> }> = (design, { journeyId, fields }) =>
+  updateJourney(design, { journey: { ...(design.journeys.get(journeyId) as Journey), ...fields } });
+
+/** Does what each control does, with the handler or command that the control calls. Only this class knows them. */
+export class Editor {
+  private readonly session: ReturnType<typeof openEditableSession>["session"];
+  readonly log: string[] = [];
+  /** The errors and notices of each step. */
+  readonly messages = new Map<string, string[]>();
+  /** The steps that had a control. */
+  readonly done: Step[] = [];
+  /** The targets that each journey's trace or block named. */
+  readonly traced = new Map<string, readonly string[]>();
+  /** The ID that each journey had after its trace. */
+  private readonly tracedIds = new Map<string, string>();
+  private said: string[] = [];
+  private edits = 0;
+
+  readonly system: System;
+
+  constructor(system: System, plan: Plan, design = emptyDesign("Known")) {
+    this.system = system;
+    this.session = openEditableSession(design).session;
+    this.session.store.subscribe((state, before) => {
+      if (state.notice && state.notice !== before.notice) this.say(state.notice.text);
+    });
+    // A row can be missing from the table for now, so such a step gets more tries at the end.
+    let left = plan;
+    for (let round = 0; round < 3; round += 1) left = left.filter((step) => !this.attempt(step));
+  }
+
+  /** Opens the same design again, for more edits. */
+  reopen(): Editor {
+    const copy = new Editor(this.system, [], this.design);
+    copy.log.push(...this.log);
+    return copy;
+  }
+
+  get design(): Design {
+    return this.session.getDesign();
+  }
+
+  id(name: string): string {
+    return [...this.design.nodes.values()].find((node) => node.name === name)?.id ?? "";
+  }
+
+  edge({ from, to }: Pick<Link, "from" | "to">): DesignEdge | undefined {
+    const source = this.id(from);
+    const target = this.id(to);
+    return [...this.design.edges.values()].find((edge) => edge.source === source && edge.target === target);
+  }
+
+  named({ name }: Known): Journey | undefined {
+    return [...this.design.journeys.values()].find((journey) => journey.name === name);
+  }
+
+  cell({ client, service, operation }: Known) {
+    const lines = trafficTableOf(this.design).find(({ source }) => source === this.id(client))?.lines;
+    return lines?.find((line) => line.service?.id === this.id(service))?.cells[operation];
+  }
+
+  rowId(journey: Known): string | null {
+    const traced = this.traced.has(journey.name)
+      ? this.design.journeys.get(this.tracedIds.get(journey.name) ?? "")
+      : null;
+    return (this.named(journey) ?? traced ?? this.cell(journey))?.id ?? null;
+  }
+
+  private say(message: string | null): void {
+    if (message !== null && !message.startsWith("Set the route of")) this.said.push(message);
+  }
+
+  /** Returns the IDs of the table's rows that have traffic. */
+  busyRows(): readonly string[] {
+    const lines = trafficTableOf(this.design).flatMap((client) => client.lines);
+    const cells = lines.flatMap((line) => Object.values(line.cells));
+    return cells.flatMap(({ id, ratePerSecond }) => (id && ratePerSecond > 0 ? id : []));
+  }
+
+  nameRow(journeyId: string, name: string): true {
+    this.run(onRow(changeJourney), { journeyId, fields: { name } });
+    return this.note(`Name the row ${journeyId}: ${name}`);
+  }
+
+  disconnect(link: Pick<Link, "from" | "to">): void {
+    this.run(removeItems, { ids: [this.edge(link)?.id ?? ""], children: "lift" });
+    this.note(`Delete ${keyOf(link)}`);
+  }
+
+  /** Makes edits in a new proposal. It's stored as a change, so opening it again applies them again. */
+  propose(edit: () => void): void {
+    const { session } = this;
+    if (!session.keepAsProposal("Proposal", this.design)) throw new Error("The editor didn't create a proposal.");
+    const [proposalId = null] = session.getState().stored.proposals.keys();
+    session.openProposal(proposalId);
+    this.note("Open a new proposal");
+    edit();
+    session.openProposal(null);
+    session.openProposal(proposalId);
+  }
+
+  private run<Args>(command: Command<Args>, args: Args): void {
+    this.say(this.session.run("Edit", command, args));
+  }
+
+  attempt(step: Step): boolean {
+    if (step.do === "own count" && !this.done.some(({ id }) => id === step.needs[0])) return false;
+    if (step.undoes && this.design.nodes.size > 0) {
+      const before = this.design;
+      const isOneStep = step.do !== "new journey" || step.by === "text";
+      if (isOneStep && this.perform(step, 3) && this.design !== before) {
+        this.session.undo();
+        this.log.push("Undo");
+      }
+    }
+    if (step.typo !== undefined && !this.perform(step, step.typo)) return false;
+    this.said = [];
+    if (!this.perform(step, 1, step.typo)) return false;
+    this.messages.set(step.id, this.said);
+    if (this.said.length > 0) this.log.push(`  (message: ${this.said.join(" ")})`);
+    this.said = [];
+    this.done.push(step);
+    return true;
+  }
+
+  /** Adds a line to the text pane, or corrects the one that has the typo. */
+  private type(line: string, wrong?: string): true {
+    const { text } = showText(this.design);
+    const typed = wrong !== undefined && text.includes(wrong) ? text.replace(wrong, line) : `${text}\n${line}`;
+    const edit = editText(this.design, typed, this.session.getTextHistory());
+    this.say(this.session.applyDesign("Edit text", edit.design, `text ${++this.edits}`));
+    for (const problem of edit.view.problems) this.say(problem.text);
+    return this.note(`Text: ${line.replaceAll("\n", " ")}`);
+  }
+
+  private note(line: string): true {
+    this.log.push(line);
+    selectJourney(this.session, null);
+    return true;
+  }
+
+  private clicksOf({ name, service, operation, own }: Known): readonly string[] {
+    const calls = this.system.links.filter(
+      (link) => link.from === service && this.edge(link) && (own[link.to] ?? callsPerRequest(link, operation)) > 0,
+    );
+    this.traced.set(
+      name,
+      calls.map(({ to }) => to),
+    );
+    return calls.map(({ to }) => to);
+  }
+
+  private trace(journey: Known, journeyId: string, clicksAuth: boolean): true {
+    const checks = clicksAuth && this.edge({ from: gateway, to: auth }) ? [gateway, auth] : [];
+    const clicks = [...checks, journey.service, ...this.clicksOf(journey)];
+    const start: Trace = { journeyId, sourceId: this.id(journey.client), calls: [], branchId: null };
+    selectJourney(this.session, journeyId);
+    finishTracing(
+      this.session,
+      clicks.reduce((trace, name) => withStep(this.design, trace, this.id(name)), start),
+    );
+    this.tracedIds.set(journey.name, selectedRowOf(this.session) ?? journeyId);
+    return this.note(`Trace path of ${journey.service} ${journey.operation}s: ${clicks.join(", ")}`);
+  }
+
+  private setJourneyRate(journey: Journey, ratePerSecond: number): true {
+    const before = this.design;
+    const command = isGuessed(journey, "operation") ? updateJourney : updateJourneyWithinTotal;
+    this.run(command, { journey: { ...journey, ratePerSecond } });
+    reportTotalChange(this.session, before, journey.source);
+    return this.note(`Table: rate of ${journey.name} = ${ratePerSecond}`);
+  }
+
+  /** The inspector's Amount field and the rate on the canvas have the same handler. */
+  private setAmount({ link, by }: { readonly link: Link; readonly by: string }, text: string): true {
+    this.say(applyRate(this.session, this.edge(link) as DesignEdge, text));
+    return this.note(`${by === "canvas" ? "Canvas" : "Inspector"}: ${keyOf(link)} = ${text}`);
+  }
+
+  /** Returns false if the editor has no control for the step now. */
+  private perform(step: Step, factor: number, typo?: number): boolean {
+    const { session } = this;
+    const scaled = (value: number, by = factor) => Number((value * by).toPrecision(9));
+    const typeNumber = (line: (value: number) => string, value: number) =>
+      this.type(line(scaled(value)), typo === undefined ? undefined : line(scaled(value, typo)));
+    const edge = ("link" in step ? this.edge(step.link) : undefined) as DesignEdge;
+    const arrow = "link" in step ? `"${step.link.from}" -> "${step.link.to}"` : "";
+    switch (step.do) {
+      case "add": {
+        if (step.by === "text") return this.type(`"${step.name}" (${step.kind})`);
+        const node = createNode(this.design, { kind: step.kind }, { x: 300 * this.design.nodes.size, y: 0 }, null);
+        this.run(addNode, { node, kinds });
+        this.run(renameKeepingProduct, { id: node.id, name: step.name, oldName: node.name ?? "" });
+        applyKindFromName(session, node.id, true);
+        return this.note(`Palette: ${step.kind}, named ${step.name}`);
+      }
+      case "connect":
+        if (step.by === "text") return this.type(arrow);
+        connect(session, { from: this.id(step.link.from) }, this.id(step.link.to));
+        return this.note(`Connect ${keyOf(step.link)}`);
+      case "hit ratio":
+        if (step.by === "text") return this.type(`"${step.name}" (${100 * hitRatio}% hit rate)`);
+        this.run(setSetting, { id: this.id(step.name), key: "hitRatio", value: hitRatio, kinds });
+        return this.note(`Inspector: hit ratio of ${step.name}`);
+      case "condition": {
+        const value = step.link.condition;
+        if (step.by === "text") return this.type(`${arrow}: ${value === "always" ? "" : "on "}${value}`);
+        this.run(setEdgeSetting, { id: edge.id, key: "condition", value });
+        return this.note(`Inspector: condition of ${keyOf(step.link)} = ${value}`);
+      }
+      case "count": {
+        const format = (count: number) => (count < 1 ? `${scaled(count, 100)}%` : `x${count}`);
+        if (step.by === "text") return typeNumber((count) => `${arrow}: ${format(count)}`, step.link.count);
+        return this.setAmount(step, format(scaled(step.link.count)));
+      }
+      case "call rate": {
+        if (step.by === "text") return typeNumber((rate) => `${arrow}: ${rate}/s`, step.rate);
+        return this.setAmount(step, `${scaled(step.rate)}/s`);
+      }
+      case "total":
+        if (step.by === "text") return this.type(`"${step.name}" ${scaled(step.rate)}/s`);
+        this.run(setRate, { source: this.id(step.name), ratePerSecond: scaled(step.rate) });
+        return this.note(`Request rate of ${step.name} = ${scaled(step.rate)}`);
+      case "rate": {
+        const { client, service, operation, rate } = step.journey;
+        const named = this.named(step.journey);
+        const cell = this.cell(step.journey);
+        // A journey that isn't in its service's line has a line of its own.
+        const own = this.design.journeys.get(this.rowId(step.journey) ?? "");
+        if (own && (named || cell?.id !== own.id)) return this.setJourneyRate(own, scaled(rate));
+        // A traced row is a journey block in the text, so this statement would be about other requests.
+        if (step.by === "text" && !this.traced.has(step.journey.name)) {
+          const phrase = (value: number) => (operation === "read" ? `reads ${value}/s from` : `writes ${value}/s to`);
+          return typeNumber((value) => `"${client}" ${phrase(value)} "${service}"`, rate);
+        }
+        if (cell === undefined) return false;
+        const args = { source: this.id(client), serviceId: this.id(service), operation, ratePerSecond: scaled(rate) };
+        this.say(applyCellRate(session, "Change rate", args));
+        return this.note(`Table: ${client} to ${service}, ${operation}s = ${scaled(rate)}`);
+      }
+      case "name": {
+        const journeyId = this.rowId(step.journey);
+        if (journeyId === null) return false;
+        return this.nameRow(journeyId, step.journey.name);
+      }
+      case "trace": {
+        const journeyId = this.rowId(step.journey);
+        const traced = new Map(this.traced);
+        if (journeyId === null) return false;
+        this.trace(step.journey, journeyId, step.clicksAuth);
+        if (factor !== 1 && !traced.has(step.journey.name)) this.traced.delete(step.journey.name);
+        return true;
+      }
+      case "new journey": {
+        const { name, client, service, operation, rate } = step.journey;
+        if (step.by === "text") {
+          const calls = this.clicksOf(step.journey).map((target) => `\n  "${service}" -> "${target}"`);
+          const header = (value: number) => `journey "${name}": ${operation}s ${value}/s`;
+          if (typo !== undefined && this.named(step.journey)) return typeNumber(header, rate);
+          return this.type(`${header(scaled(rate))} {\n  "${client}" -> "${service}"${calls.join("")}\n}`);
+        }
+        const existing = this.named(step.journey);
+        if (existing) return this.setJourneyRate(existing, scaled(rate));
+        const id = addJourneyFrom(session, this.id(client), "New journey") ?? "";
+        this.run(setJourneyOperation, { journey: this.design.journeys.get(id) as Journey, operation });
+        this.run(changeJourney, { journeyId: id, fields: { name } });
+        this.note(`+ Add: ${name}, ${operation}s from ${client}`);
+        this.setJourneyRate(this.design.journeys.get(id) as Journey, scaled(rate));
+        return this.trace(step.journey, id, step.clicksAuth);
+      }
+      case "own count": {
+        const journeyId = this.rowId(step.journey);
+        const count = scaled(step.journey.own[step.link.to] ?? 1);
+        if (journeyId === null) return false;
+        const own = { journeyId, perSecond: 0, isSet: false, count: null, cell: null };
+        this.say(applyRate(session, edge, `x${count}`, own));
+        return this.note(
+          `Canvas, with ${step.journey.service} ${step.journey.operation}s selected: ${keyOf(step.link)} = x${count}`,
+        );
+      }
+    }
+  }
+}
