@@ -12,7 +12,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
 import { applyRate } from "#src/editor/canvas/journey/edit-rate.ts";
 import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.ts";
-import { finishTracing, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
+import { finishTracing, openForkOf, withForkAnswer, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
 import { createNode } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { applyCellRate, reportTotalChange } from "#src/editor/shared/journeys/apply-cell-rate.ts";
@@ -182,10 +182,11 @@ export class Editor {
     const clicks = [...checks, journey.service, ...this.clicksOf(journey)];
     const start: Trace = { journeyId, sourceId: this.id(journey.client), calls: [], branchId: null };
     selectJourney(this.session, journeyId);
-    finishTracing(
-      this.session,
-      clicks.reduce((trace, name) => withStep(this.design, trace, this.id(name)), start),
-    );
+    const click = (trace: Trace, name: string) => {
+      const next = withStep(this.design, trace, this.id(name));
+      return openForkOf(this.design, next) === null ? next : withForkAnswer(next, "check");
+    };
+    finishTracing(this.session, clicks.reduce(click, start));
     this.tracedIds.set(journey.name, selectedRowOf(this.session) ?? journeyId);
     return this.note(`Trace path of ${journey.service} ${journey.operation}s: ${clicks.join(", ")}`);
   }
