@@ -18,6 +18,7 @@ import {
   stripValues,
 } from "./restate-facts.ts";
 import { addHoldings, correctHoldings, renameEntities } from "./restate-holdings.ts";
+import { addJoinedCalls } from "./restate-routes.ts";
 import { addServiceRates, correctServiceRates } from "./restate-service-rates.ts";
 import { rewordFacts } from "./reword-facts.ts";
 import { viewPatches } from "./sync-views.ts";
@@ -120,6 +121,7 @@ function repair(start: Comparison): Comparison {
     restateDesign,
     restateNodes,
     restateEdges,
+    addJoinedCalls,
     restateJourneys,
     addServiceRates,
     viewPatches,

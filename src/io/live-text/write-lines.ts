@@ -238,9 +238,9 @@ export function writeJourney(design: Design, id: string, nameOf: (nodeId: string
   return lines.length > 0 ? [`${header} {`, ...lines, "}"] : [header];
 }
 
-function writeRouteCall(
+export function writeRouteCall(
   design: Design,
-  { edge: id, label = "", parallel, path, ...settings }: RouteCall,
+  { edge: id, label = "", parallel, path, overrides: _overrides, joined: _joined, ...settings }: RouteCall,
   hasGroups: boolean,
   nameOf: (nodeId: string) => string,
 ): string {

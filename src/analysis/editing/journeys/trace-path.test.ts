@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
+import { withoutMarks } from "#src/core/design/route.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -20,7 +21,7 @@ const idOf = (design: Design, name: string): string =>
 
 function routeOf(design: Design): unknown {
   const nameCall = ({ edge, ...fields }: { edge: string }) => [design.edges.get(edge)?.target, fields];
-  const route = required(design.journeys.get("checkout")?.route, "a route");
+  const route = required(withoutMarks(design).journeys.get("checkout")?.route, "a route");
   return Object.fromEntries(route.map(({ caller, calls }) => [caller, calls.map(nameCall)]));
 }
 
