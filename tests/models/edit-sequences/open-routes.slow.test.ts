@@ -133,6 +133,51 @@ describe("a route", () => {
   });
 });
 
+describe("a traced call to a set", () => {
+  function traceOrders(editor: ReturnType<typeof open>, ...targets: string[]) {
+    for (const id of ["buy", "look"]) editor.trace(id, ["orders", ...targets]);
+  }
+  const base = `app -> gateway -> orders (service), catalog (service)
+journey Buy: writes 40/s { app -> orders }
+journey Look: reads 1000/s { app -> orders }`;
+
+  test.each([
+    ["relational-database", "shard 1", "shard 2"],
+    ["service", "pay 1", "pay 2"],
+    ["cache", "cache 1", "cache 2"],
+  ])("is divided among each %s, whether the second is drawn before or after", (kind, first, second) => {
+    for (const isTracedFirst of [true, false]) {
+      const editor = open(base);
+      for (const name of [first, second]) editor.add(name, kind);
+      editor.connect("orders", first);
+      if (isTracedFirst) traceOrders(editor, first);
+      editor.connect("orders", second);
+      if (!isTracedFirst) traceOrders(editor, first);
+      expect(editor.rates(first, second)).toEqual([520, 520]);
+      editor.disconnect("orders", second);
+      expect(editor.rates(first)).toEqual([1040]);
+    }
+  });
+
+  test("reaches every member that the trace visits", () => {
+    const editor = open(`${base}\norders -> shard 1, shard 2`);
+    traceOrders(editor, "shard 1", "shard 2");
+    expect(editor.rates("shard 1", "shard 2")).toEqual([1040, 1040]);
+  });
+
+  test("leaves its reads to a replica that's drawn later", () => {
+    const editor = open(`${base}\norders -> main db`);
+    traceOrders(editor, "main db");
+    editor.add("Replica", "read-replica");
+    editor.connect("orders", "replica");
+    editor.connect("main db", "replica");
+    // The replica gets 1,000 reads and 40 replicated writes.
+    expect(editor.rates("main db", "replica")).toEqual([40, 1040]);
+    editor.disconnect("orders", "replica");
+    expect(editor.rates("main db", "replica")).toEqual([1040, 40]);
+  });
+});
+
 describe("a call before routing", () => {
   const clinic = `app -> gateway -> records (service), chart (service), booking (service)
 records -> records db

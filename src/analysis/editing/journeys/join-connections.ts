@@ -4,6 +4,7 @@ import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { excluding } from "#src/core/util/collections.ts";
+import { divideSetCall } from "./divide-set-calls.ts";
 import { additionalEdgeIds, type CallList, edgeIdsOf } from "./route-marks.ts";
 
 type Calls = readonly RouteCall[];
@@ -16,7 +17,7 @@ export function joinConnections(list: CallList): Calls {
   const open = excluding(additionalEdgeIds(design, entry.caller), decided);
   if (open.length === 0) return stated;
   const unlisted = unlistedCallsOf(design, catalog, journey, entry.caller);
-  let calls: Calls = stated;
+  let calls: Calls = stated.flatMap((call) => divideSetCall({ design, caller: entry.caller, open, unlisted }, call));
   for (const [index, call] of unlisted.entries()) {
     if (!open.includes(call.edge) || lacksLookup(list, call)) continue;
     const position = positionBefore(calls, edgeIdsOf(unlisted.slice(index + 1)));
