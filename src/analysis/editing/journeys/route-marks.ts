@@ -5,7 +5,7 @@ import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-throug
 import { omit, withField } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
-import { excluding, nonEmpty, unique } from "#src/core/util/collections.ts";
+import { excluding, nonEmpty } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withImpliedFields } from "./implied-calls.ts";
 
@@ -51,14 +51,13 @@ export function markedEntry(list: CallList, earlier?: RouteEntry): RouteEntry {
   const { design, entry } = list;
   const { caller } = entry;
   const decided =
-    entry.skips ??
-    (earlier === undefined
-      ? additionalEdgeIds(design, caller)
-      : [...(earlier.skips ?? []), ...edgeIdsOf(earlier.calls)]);
+    earlier === undefined
+      ? (entry.skips ?? additionalEdgeIds(design, caller))
+      : [...(entry.skips ?? []), ...(earlier.skips ?? []), ...edgeIdsOf(earlier.calls)];
   // A connection that's deleted and drawn again can get the same ID.
   const existing = routableEdges(design, caller).flatMap(({ edge }) => (decided.includes(edge.id) ? edge.id : []));
   const skips = excluding(existing, edgeIdsOf(entry.calls));
-  if (entry.skips !== undefined) return { ...entry, skips };
+  if (earlier === undefined && entry.skips !== undefined) return { ...entry, skips };
   const calls = entry.calls.map((call, index) => markedCall(list, call, counterpartOf(entry.calls, index, earlier)));
   return { caller, calls, skips };
 }
@@ -75,9 +74,11 @@ function markedCall(list: CallList, call: RouteCall, earlier: RouteCall | undefi
   if (call.joined === true && (isUntouched || earlier.joined !== true)) return call;
   const followed = followedCall(list.design, list.journey, call.edge);
   const isOwn = (key: FollowedKey): boolean => {
-    if (earlier === undefined) return call.overrides?.includes(key) === true || call[key] !== followed[key];
-    if (earlier.joined === true || earlier[key] !== call[key]) return call[key] !== followed[key];
-    return unique([...(earlier.overrides ?? []), ...(call.overrides ?? [])]).includes(key);
+    const isMarked = call.overrides?.includes(key) === true;
+    const isKept = earlier !== undefined && earlier.joined !== true && earlier[key] === call[key];
+    if (isKept) return isMarked || earlier.overrides?.includes(key) === true;
+    // A list without `skips` was edited by something that doesn't know the marks, so they can be stale.
+    return call[key] !== followed[key] || (isMarked && list.entry.skips !== undefined);
   };
   return withField(omit(call, "joined"), "overrides", nonEmpty(followedKeys.filter(isOwn)));
 }

@@ -1,10 +1,11 @@
+import { idsOf, nonEmpty } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design, Settings } from "../document.ts";
 import { withHolder, withShardKey } from "../entities/holders.ts";
 import { autoSizeRule } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { mapListedCalls } from "../route.ts";
+import { listedCalls, mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
 import { applyEach, put, rejectUnknownId } from "./command-result.ts";
@@ -64,9 +65,15 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     changed = mapListedCalls(changed, ({ caller, calls }) => (caller === source ? [...calls, call] : calls));
   }
   // A fix is also tried on subsets of the design, which have only the journeys that it affects.
-  return applyEach(changed, edit.routeCalls ?? [], (current, { journey: journeyId, caller: callerId, calls }) =>
-    current.journeys.has(journeyId) ? setRouteCalls(current, { journeyId, callerId, calls }) : succeed(current),
-  );
+  return applyEach(changed, edit.routeCalls ?? [], (current, { journey: journeyId, caller: callerId, calls }) => {
+    const journey = current.journeys.get(journeyId);
+    if (journey === undefined) return succeed(current);
+    // A new connection that the fix leaves out of an existing list must not join it afterward.
+    const omitted = idsOf(listedCalls(journey, callerId) === null ? [] : (edit.newEdges ?? [])).filter(
+      (id) => current.edges.get(id)?.source === callerId && calls.every(({ edge }) => edge !== id),
+    );
+    return setRouteCalls(current, { journeyId, callerId, calls, skips: nonEmpty(omitted) });
+  });
 };
 
 /** Doesn't check the entity's other holders, because a subset of the design can lack them. */
