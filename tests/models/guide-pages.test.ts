@@ -10,9 +10,8 @@ import { workedExamples } from "#src/features/guide/model/worked-examples.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
 const ids = guidePages.map(({ id }) => id);
-const settings = [...[...catalog.values()].flatMap((kind) => kind.form), ...Object.values(edgeSettingFields)].map(
-  ({ title }) => title,
-);
+const fields = [...[...catalog.values()].flatMap((kind) => kind.form), ...edgeSettingFields];
+const settings = ["Amount", ...fields.map(({ title }) => title)];
 
 test.each(guidePages)("$id references only component types, settings, templates, and pages that exist", (page) => {
   for (const kind of page.kinds ?? []) expect(catalog.has(kind), kind).toBe(true);

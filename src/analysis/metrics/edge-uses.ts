@@ -11,7 +11,7 @@ import { getOrCreate, isSubset, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /** The connection settings that a route replaces. */
-export const routedSettings: readonly string[] = ["calls", "condition", "of", "operation", "order"];
+const routedSettings: readonly string[] = ["calls", "condition", "of", "operation", "order"];
 
 export interface EdgeUse {
   readonly journey: Journey;

@@ -4,10 +4,10 @@ import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import type { JourneyRate } from "#src/editor/shared/journeys/journey-rates.ts";
 import type { Guide } from "./alignment.ts";
 import type { Detail, ScreenSize } from "./detail-levels.ts";
 import type { Routes } from "./edges/edge-routes.ts";
-import type { JourneyRate } from "./journey/journey-rates.ts";
 import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
 import type { Expansion } from "./shards/expand-nodes.ts";
 

@@ -3,16 +3,14 @@ import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { heartbeatRule, modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { edgeStepsOf, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
-import { setConnectionRate } from "#src/analysis/editing/journeys/set-connection-rate.ts";
-import { routableUsesOf } from "#src/analysis/editing/journeys/toggle-connection.ts";
-import { routedSettings } from "#src/analysis/metrics/edge-uses.ts";
+import { edgeUsesOf } from "#src/analysis/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
 import { renameEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
 import { invalidCallReason, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { edgeSettingFields, settingsByJourney } from "#src/core/design/edge-settings.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
+import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
+import { isGuessed, rateKeys } from "#src/core/design/guesses.ts";
 import { connectionName, nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
@@ -24,41 +22,32 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { AnalysisErrors } from "./analysis-errors.tsx";
-import { EdgeJourneys } from "./edge-journeys.tsx";
 import { EdgeMetricList } from "./edge-metric-list.tsx";
+import { AmountInput, ConditionInput, JourneyDifferences } from "./edge-traffic.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorFrame } from "./inspector-frame.tsx";
 import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
 import { NodeList } from "./node-list.tsx";
-import { PerJourneySetting } from "./per-journey-setting.tsx";
 import { groupSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";
 import type { SettingsForm } from "./settings-form.ts";
 import { SettingsGroup } from "./settings-group.tsx";
 import { TraitsGroup } from "./traits-group.tsx";
+import { WorkByJourney } from "./work-by-journey.tsx";
 
 interface EdgeInspectorProps {
   readonly design: Design;
   readonly edge: DesignEdge;
 }
 
-const keySettings: readonly string[] = [
-  "mode",
-  "condition",
-  "calls",
-  "ratePerSecond",
-  "timeoutMs",
-  "retries",
-  "requestBytes",
-  "responseBytes",
-];
+const keySettings: readonly string[] = ["timeoutMs", "retries", "requestBytes", "responseBytes"];
+const shownSettings: readonly string[] = ["mode", ...rateKeys, "condition", "beforeRouting", ...keySettings];
 
 const modes = labeledOptions({ synchronous: "Sync", asynchronous: "Async", replication: "Replication" });
 
@@ -142,40 +131,30 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
 const makeSyncCall: typeof setDrawnOnly = (design, { id }) =>
   setEdgeSetting(design, { id, key: "mode", value: "synchronous" });
 
-/** A rate also clears the percentage or count that it replaces. */
-const setCallSetting: typeof setEdgeSetting = (design, args) =>
-  args.key === "ratePerSecond" && typeof args.value === "number"
-    ? setConnectionRate(design, { edgeId: args.id, rate: { perSecond: args.value } })
-    : setEdgeSetting(design, args);
-
 interface CallSettingsProps extends EdgeInspectorProps {
   readonly edgeName: string;
   readonly report: EdgeReport | undefined;
 }
 
 function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JSX.Element {
-  const { run, runOrNotify } = useSessionCommands();
+  const { run } = useSessionCommands();
   const settings = edge.settings ?? {};
-  const isPerJourney = (name: string): boolean =>
-    settingsByJourney.includes(name) && typeof settings[name] === "object";
-  const uses = routableUsesOf(design, edge);
+  const uses = edgeUsesOf(design, edge);
   const isRouted = uses.length > 0 && uses.every(({ isListed }) => isListed);
-  const hasRate = settings["ratePerSecond"] !== undefined;
   const isReplaced = (name: string): boolean =>
-    (isRouted && routedSettings.includes(name)) || (hasRate && (name === "calls" || name === "weight"));
-  const isListedByJourney = isPerJourney("calls") && !isRouted;
+    name === "order" ? isRouted : name === "work" && typeof settings[name] === "object";
   // A value that the model derives is only a placeholder, because confirming it would change how the diagram is read.
   const stored = design.edges.get(edge.id)?.settings ?? {};
   const isStored = (name: string): boolean => sameJson(stored[name], settings[name]);
   const form: SettingsForm = {
-    fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name) && !isReplaced(name)),
+    fields: edgeSettingFields.filter(({ name }) => !isReplaced(name)),
     values: filterKeys(settings, isStored),
     guessed: edge.guessed && filterKeys(edge.guessed, isStored),
     inferred: inferredSettings(design, edge, report),
     onChange: (field, value) =>
       run(
         `Set ${inSentence(field.title)} of ${edgeName}`,
-        setCallSetting,
+        setEdgeSetting,
         { id: edge.id, key: field.name, value },
         `${edge.id} ${field.name}`,
       ),
@@ -191,36 +170,16 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
         ),
     },
   };
-  const callsByJourney = <PerJourneySetting edge={edge} setting="calls" />;
   return (
     <>
-      <EdgeJourneys design={design} edge={edge} />
       <InspectorSection title="Settings">
         <SettingInput form={form} name="mode" segments={modes} fallback={report?.mode ?? "synchronous"} />
-        {keySettings.slice(1).map((name) => (
+        <AmountInput design={design} edge={edge} form={form} />
+        <ConditionInput design={design} edge={edge} form={form} />
+        <JourneyDifferences design={design} edge={edge} />
+        {keySettings.map((name) => (
           <SettingInput key={name} form={form} name={name} />
         ))}
-        {isRouted ? (
-          <Button
-            size="small"
-            variant="quiet"
-            onClick={() =>
-              runOrNotify(`Make ${edgeName} a fallback`, setEdgeSetting, {
-                id: edge.id,
-                key: "condition",
-                value: "fallback",
-              })
-            }
-          >
-            Use only as a fallback
-          </Button>
-        ) : null}
-        {isListedByJourney ? callsByJourney : null}
-        {isListedByJourney && isGuessed(edge, "calls") ? (
-          <p className={styles["remark"]}>
-            Calls by journey are guessed{uses.some(({ isListed }) => isListed) ? ", unless a route sets them" : ""}.
-          </p>
-        ) : null}
       </InspectorSection>
       {report === undefined ? null : (
         <InspectorGroup title="Metrics" summary={<CallRate report={report} />}>
@@ -230,12 +189,11 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
           </div>
         </InspectorGroup>
       )}
-      {[...groupSettings(form.fields, keySettings)].map(([title, fields]) => (
+      {[...groupSettings(form.fields, shownSettings)].map(([title, fields]) => (
         <SettingsGroup key={title} form={form} title={title} fields={fields}>
           {title === "Calls" ? (
             <>
-              {isPerJourney("calls") || isRouted ? null : callsByJourney}
-              <PerJourneySetting edge={edge} setting="work" />
+              <WorkByJourney edge={edge} />
               {isRouted ? null : <EdgeOrder design={design} edge={edge} />}
             </>
           ) : null}
@@ -266,10 +224,6 @@ function inferredSettings(
     ["handshake", "None"],
     ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100" : "0"],
   ]);
-  for (const key of ["calls", "weight"]) {
-    const share = edge.settings?.[key];
-    if (typeof share === "number") inferred.set(key, formatNumber(share));
-  }
   if (report === undefined) return inferred;
   inferred.set("condition", `${capitalize(formatEdgeCondition(design, report))} (inferred)`);
   inferred.set("networkMs", formatNumber(report.networkMs));

@@ -36,7 +36,6 @@ test("doesn't offer to confirm a standby's share, and can make a heartbeat a cal
   selectEdge("Users", "Passive LB");
   await find("group", "Mode");
   expect(screen.queryByRole("button", { name: /^Confirm/ })).toBeNull();
-  expect(screen.queryByText("No journey uses this connection.")).toBeNull();
   selectEdge("Active LB", "Passive LB");
   await expectText(await find("complementary", "Inspector"), "Guessed to be a heartbeat");
   await click("switch", "Display only");

@@ -36,6 +36,8 @@ interface SettingInputProps extends Pick<FieldRowProps, "layout"> {
   readonly label?: string | undefined;
   readonly byteUnit?: ByteUnit | undefined;
   readonly note?: ReactNode;
+  /** Commits text on Enter or blur, and not on each keystroke. */
+  readonly isDeferred?: boolean;
   /** The value that applies while the setting is unset, if that isn't its default. */
   readonly fallback?: number | string | undefined;
   /** Shows a choice as a row of buttons with these labels. */
@@ -65,6 +67,7 @@ function SettingRow({
   segments,
   layout,
   byteUnit,
+  isDeferred = false,
 }: SettingInputProps & { readonly field: SettingField }): JSX.Element {
   const { name, title } = field;
   const { values, ranges } = form;
@@ -153,6 +156,7 @@ function SettingRow({
           error={rejectedEdit?.reason}
           segments={isMixed ? undefined : segments}
           byteUnit={byteUnit ?? byteUnits[name]}
+          isDeferred={isDeferred}
           onChoose={choose}
           onWrite={write}
         />
@@ -186,7 +190,7 @@ export function useRequestedFocus(name: string): RefObject<HTMLDivElement | null
   return row;
 }
 
-interface ControlProps extends Pick<SettingInputProps, "form" | "segments" | "byteUnit"> {
+interface ControlProps extends Pick<SettingInputProps, "form" | "segments" | "byteUnit" | "isDeferred"> {
   readonly field: SettingField;
   readonly value: JsonValue | undefined;
   readonly placeholder: string;
@@ -204,6 +208,7 @@ function Control({
   error,
   segments,
   byteUnit,
+  isDeferred = false,
   onChoose,
   onWrite,
 }: ControlProps): JSX.Element {
@@ -274,6 +279,8 @@ function Control({
           label={label}
           value={typeof value === "string" ? value : ""}
           placeholder={placeholder}
+          error={error}
+          isDeferred={isDeferred}
           onCommit={(text) => onWrite(text.trim() === "" ? undefined : text.trim())}
         />
       );

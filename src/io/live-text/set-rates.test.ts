@@ -37,7 +37,8 @@ const rateOf = (design: Design, id: string): number =>
 describe("a connection's rate", () => {
   test.each([
     ["2k/min", { perSecond: expect.closeTo(100 / 3) }],
-    ["40", { perSecond: 40 }],
+    ["40", null],
+    ["2k", { perSecond: 2000 }],
     ["10%", { fraction: 0.1 }],
     ["x3", { calls: 3 }],
     ["0", { fraction: 0 }],

@@ -4,6 +4,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
 import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
@@ -95,10 +96,10 @@ test("shows the six busiest rows, and the rest after a click", async () => {
 
 test("an unused connection can join a journey", async () => {
   const sketch = "app (client) -> gateway -> news, search; journey Page: reads 10/s { app -> news }";
-  const { callRate, selectEdge } = await renderEditor(sketchFrom(sketch));
+  const { session, callRate, selectEdge } = await renderEditor(sketchFrom(sketch));
+  act(() => selectJourney(session, "page"));
   selectEdge("Gateway", "Search");
-  await expectText(await find("complementary", "Inspector"), "No journey uses this connection.");
-  await click("button", "Add to Page");
+  await enter("Amount in Page", "50%");
   await waitFor(() => expect(callRate("Gateway", "Search")).toBeCloseTo(5));
 });
 

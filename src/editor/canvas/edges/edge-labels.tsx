@@ -10,6 +10,7 @@ import { type LabelShape, labelScaleOf, stepScaleAt } from "#src/core/design/geo
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { type JourneyRate, showsRate } from "#src/editor/shared/journeys/journey-rates.ts";
 import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -17,7 +18,6 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
-import { type JourneyRate, showsRate } from "../journey/journey-rates.ts";
 import { RateButton } from "../journey/rate-button.tsx";
 import { Marks } from "../marks.tsx";
 import { EdgeLabelPortal } from "../portals.tsx";

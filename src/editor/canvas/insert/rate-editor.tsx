@@ -1,5 +1,9 @@
 import { type ReactElement, useEffect, useState } from "react";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { formatRate } from "#src/core/util/format.ts";
+import { amountHint, applyRate, rateFormOf } from "#src/editor/shared/journeys/edit-rate.ts";
+import { selectedRateOf } from "#src/editor/shared/journeys/journey-rates.ts";
+import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import fieldStyles from "#src/editor/widgets/fields/field.module.css";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -7,17 +11,22 @@ import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
-import { applyRate, rateFormOf } from "../journey/edit-rate.ts";
 import styles from "../journey/rate.module.css";
+import { edgeReport } from "../report-by-id.ts";
 import { AnchoredPopover } from "./anchored-popover.tsx";
 
 /** Edits a connection's rate next to its label. Enter or a click elsewhere applies it, and Escape discards it. */
 export function RateEditor({ edge }: { readonly edge: DesignEdge }): ReactElement | null {
   const { session, canvas } = useCanvasTools();
   const { id } = edge;
-  const own = useCanvas(({ journeyRates }) => journeyRates.get(id));
+  const own = selectedRateOf(session, selectedRowOf(session), edge);
   const center = useCanvas(({ labels, routes }) => labels.get(id)?.center ?? routes.get(id)?.label);
-  const [form] = useState(() => rateFormOf(session.getState(), edge, own));
+  const [form] = useState(() => {
+    const state = session.getState();
+    const { label, text } = rateFormOf(state, edge, own);
+    const total = (edgeReport(state.headline, id)?.demandPerSecond ?? 0) / state.load;
+    return { label, text: text || formatRate(own?.perSecond ?? total) };
+  });
   const [text, setText] = useState(form.text);
   const [error, setError] = useState<string>();
   const close = (): void => canvas.setState({ rateEditorId: null });
@@ -54,7 +63,7 @@ export function RateEditor({ edge }: { readonly edge: DesignEdge }): ReactElemen
           if (submit()) focusItem(id);
         }}
       >
-        <Field label={form.label} hint={form.hint} error={error}>
+        <Field label={form.label} hint={amountHint} error={error}>
           {(ids) => (
             <span className={fieldStyles["box"]} data-invalid={error !== undefined}>
               <input

@@ -5,8 +5,10 @@ import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { required } from "#src/core/util/required.ts";
+import { applyRate, rateFormOf } from "#src/editor/shared/journeys/edit-rate.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { journeyRatesOf } from "#src/editor/shared/journeys/journey-rates.ts";
 import { selectedRowOf, useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { startTracing, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
 import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
@@ -16,8 +18,6 @@ import { expectText } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { useEdgeHover } from "../edges/use-edge-hover.ts";
 import { describeTrace, finishTracing, previewOf, withStep } from "../trace/trace-steps.ts";
-import { applyRate, rateFormOf } from "./edit-rate.ts";
-import { journeyRatesOf } from "./journey-rates.ts";
 
 const shop = sketchFrom(`users 1000/s -> gateway -> cart service, order service
 cart service -> cart db
@@ -55,12 +55,12 @@ test("a rate on the connection into a row's service sets the row, and on a share
   const shared = into("Orders DB");
   await waitFor(() => expect(session.getState().reportRevision).toBe(session.getState().modelRevision));
   const form = rateFormOf(session.getState(), shared.edge, shared.own);
-  expect(form).toMatchObject({ label: expect.stringMatching(/in Order service: writes$/), text: "40/s" });
+  expect(form).toMatchObject({ label: expect.stringMatching(/in Order service: writes$/), text: "" });
   act(() => expect(applyRate(session, shared.edge, "120/s", shared.own)).toBeNull());
   await waitFor(() => expect(into("Orders DB").own?.perSecond).toBeCloseTo(120));
   expect(into("Order service").own?.perSecond).toBeCloseTo(40);
   await waitFor(() => expect(session.getState().reportRevision).toBe(session.getState().modelRevision));
-  expect(rateFormOf(session.getState(), shared.edge, into("Orders DB").own).text).toBe("120/s");
+  expect(rateFormOf(session.getState(), shared.edge, into("Orders DB").own).text).toBe("x3");
   const options = { hasMetrics: true, isQuiet: true, hitRatio: null, isCut: false };
   const textOf = (hasJourneyRate: boolean) =>
     edgeTextOf(session.getDesign(), into("Orders DB").edge, undefined, { ...options, hasJourneyRate });

@@ -61,7 +61,7 @@ export function edgeActions(tools: CanvasTools): readonly Action[] {
       id: "set-connection-rate",
       name: "Change connection rate",
       group: "edit",
-      keywords: ["calls", "percentage", "share", "traffic"],
+      keywords: ["amount", "call rate", "calls per request", "percentage", "share", "traffic", "weight"],
       disabledReason: (current) => {
         if (current.redaction !== null) return metricsHiddenMessage;
         const isDrawnOnly = getSelectedEdge(current)?.drawnOnly === true;

@@ -12,6 +12,8 @@ interface TextFieldProps extends Omit<FieldProps, "label"> {
   readonly onCommit: CommitHandler<[text: string, before: string]>;
   /** Returns the value to use if the field is left empty, given its previous value. Defaults to an empty string. */
   readonly ifEmpty?: (before: string) => string;
+  /** Commits on Enter or blur instead. */
+  readonly isDeferred?: boolean;
   readonly multiline?: boolean;
   readonly placeholder?: string;
   readonly maxLength?: number;
@@ -25,6 +27,7 @@ export function TextField({
   value,
   onCommit,
   ifEmpty = () => "",
+  isDeferred = false,
   multiline = false,
   placeholder,
   maxLength,
@@ -36,6 +39,7 @@ export function TextField({
   const editor = useTextEditing({
     label,
     committedText: value,
+    isDeferred,
     commit: (text, before) => onCommit(text, before) ?? null,
     normalize: (text, before) => (multiline ? text.trimEnd() : text.trim()) || ifEmpty(before),
   });

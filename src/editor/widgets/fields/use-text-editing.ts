@@ -31,6 +31,8 @@ interface TextEditingOptions {
   readonly editId?: string;
   /** If the finished text is rejected, reverts what its keystrokes committed, such as the 500 of "500 to 700". */
   readonly isAtomic?: boolean;
+  /** Commits only the finished text, because a half-typed value would have lasting effects. */
+  readonly isDeferred?: boolean;
   readonly onLeave?: () => void;
 }
 
@@ -62,6 +64,7 @@ export function useTextEditing({
   normalize = trimmed,
   editId,
   isAtomic = false,
+  isDeferred = false,
   onLeave,
 }: TextEditingOptions): TextEditing {
   const fieldStore = useContext(FieldStoreContext);
@@ -91,7 +94,7 @@ export function useTextEditing({
   function finishEditing(): void {
     if (typedText === null) return;
     const normalized = normalize(typedText, before.current);
-    if (normalized !== typedText) tryCommit(normalized);
+    if (isDeferred || normalized !== typedText) tryCommit(normalized);
     const rejected = fieldStore.getDraft(key);
     if (rejected && rollBack.current?.()) fieldStore.setDraft(key, { ...rejected, over: before.current });
     setTypedText(null);
@@ -120,9 +123,11 @@ export function useTextEditing({
         if (typedText === null) before.current = committedText;
         if (typedText === null && isAtomic) rollBack.current = fieldStore.checkpoint?.();
         setTypedText(target.value);
-        if (!(nativeEvent instanceof InputEvent && nativeEvent.isComposing)) tryCommit(target.value);
+        if (!isDeferred && !(nativeEvent instanceof InputEvent && nativeEvent.isComposing)) tryCommit(target.value);
       },
-      onCompositionEnd: (event) => tryCommit(event.currentTarget.value),
+      onCompositionEnd: (event) => {
+        if (!isDeferred) tryCommit(event.currentTarget.value);
+      },
     },
   };
 }

@@ -1,5 +1,6 @@
 import { countVisits } from "#src/analysis/appearance/step-numbers.ts";
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
+import { journeyAmountOf } from "#src/analysis/editing/journeys/call-amounts.ts";
 import { hasSetRate } from "#src/analysis/editing/journeys/set-connection-rate.ts";
 import { edgesBehind, forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { serviceSharesOf } from "#src/analysis/paths/service-shares.ts";
@@ -13,10 +14,10 @@ import { findRow } from "#src/core/results/journey-rows.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { journeyHighlightSlice } from "./journey-highlight.ts";
+import { traceSlice } from "./trace-state.ts";
 
 interface ServiceCell extends TrafficCell {
   /** Null if the cell is a journey with a line of its own. */
@@ -54,33 +55,43 @@ export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRat
     const isSet = hasSetRate(design, edge);
     const passesAll = entry?.source.kind.role !== "cache" && routableEdges(design, edge.source).length === 1;
     if (entry !== undefined && forwardsRequests(design, entry.target) && passesAll && !isSet) continue;
-    const hasOwnRate = "ratePerSecond" in userSettings(edge);
-    const cell = entry === undefined || hasOwnRate ? null : cellAt(design, journey, journeyId, edge.target);
+    const cell = entry === undefined ? null : cellAt(design, journey, journeyId, edge);
     const count = setCountOf(edge, journey);
     rates.set(id, { journeyId, perSecond: visits * peak, isSet: cell ? !cell.isGuess : isSet, count, cell });
   }
   return rates;
 }
 
-function cellAt(
-  design: Design,
-  { source, operation = "read" }: Journey,
-  id: string,
-  target: string,
-): ServiceCell | null {
+/** Returns what a typed amount applies to. Undefined if it's the connection's, as it always is for a fallback. */
+export function selectedRateOf(session: Session, journeyId: string | null, edge: DesignEdge): JourneyRate | undefined {
+  const design = session.getDesign();
+  const journey = design.journeys.get(journeyIdOf(journeyId ?? ""));
+  const isEdge = (call: { readonly edge: DesignEdge }): boolean => call.edge.id === edge.id;
+  if (!journeyId || !journey || !routableEdges(design, edge.source).some(isEdge)) return undefined;
+  const shown = journeyRatesOf(session).get(edge.id);
+  if (shown?.journeyId === journeyId) return shown;
+  const isEntry = edgesBehind(design, routableEdges(design, journey.source)).some(isEdge);
+  const cell = isEntry ? cellAt(design, journey, journeyId, edge) : null;
+  return { journeyId, perSecond: cell?.ratePerSecond ?? 0, isSet: false, count: null, cell };
+}
+
+/** Returns the row's cell if the connection leads to its service, and has no amount that would change the rate. */
+function cellAt(design: Design, journey: Journey, id: string, edge: DesignEdge): ServiceCell | null {
+  const { source, operation = "read" } = journey;
+  if ("ratePerSecond" in userSettings(edge) || journeyAmountOf(design, { journeyId: journey.id, edge })) return null;
   const lines = trafficTableOf(design).find((client) => client.source === source)?.lines ?? [];
   for (const { service, cells } of lines) {
     const cell = cells[operation];
     if (!cell?.id || (cell.id !== id && journeyIdOf(cell.id) !== id) || cell.journey?.users !== undefined) continue;
     const services = service || !cell.journey ? [service] : [...serviceSharesOf(design, cell.journey).keys()];
-    if (services.length === 1 && services[0]?.copyIds.includes(target))
+    if (services.length === 1 && services[0]?.copyIds.includes(edge.target))
       return { ...cell, serviceId: service?.id ?? null };
   }
   return null;
 }
 
 /** Returns the calls per request that the user set in a journey's route, or else on the connection. */
-export function setCountOf(edge: DesignEdge, journey?: Journey): number | null {
+function setCountOf(edge: DesignEdge, journey?: Journey): number | null {
   const { calls, ratePerSecond } = userSettings(edge);
   const listed = listedCalls(journey ?? {}, edge.source);
   const count = listed === null ? calls : listed.find((call) => call.edge === edge.id)?.calls;

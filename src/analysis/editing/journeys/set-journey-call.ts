@@ -1,0 +1,184 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
+import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
+import { edgeUsesOf, reachedBy } from "#src/analysis/metrics/edge-uses.ts";
+import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { type CommandResult, omit, rejectUnknownId, withField } from "#src/core/design/commands/command-result.ts";
+import { withRecord } from "#src/core/design/commands/edit-record.ts";
+import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
+import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
+import { excluding, nonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
+import { succeed } from "#src/core/util/result.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { listCalls } from "./call-commands.ts";
+import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
+import { withImpliedFields } from "./implied-calls.ts";
+import { additionalEdgeIds, edgeIdsOf, markedEntry } from "./route-marks.ts";
+import type { ConnectionRate } from "./set-connection-rate.ts";
+
+export interface JourneyCall {
+  readonly journeyId: string;
+  readonly edge: DesignEdge;
+}
+
+type Calls = readonly RouteCall[];
+type MarkedCalls = Required<Omit<RouteEntry, "caller">>;
+
+/** Returns a journey's list for a caller. If the route has none, each call that can follow its connection does. */
+export function markedCallsOf(design: Design, { journeyId, edge: { source: caller } }: JourneyCall): MarkedCalls {
+  const journey = required(design.journeys.get(journeyId), "the journey");
+  const listed = journey.route?.find((entry) => entry.caller === caller);
+  const additional = additionalEdgeIds(design, caller);
+  const derived = journeyCallsOf(design, catalog, journeyId, caller).map((call) =>
+    additional.includes(call.edge) ? { ...call, joined: true } : call,
+  );
+  const { calls, skips = [] } = markedEntry({ design, journey, entry: listed ?? { caller, calls: derived } });
+  return { calls, skips: listed === undefined ? [] : skips };
+}
+
+function storeList(design: Design, { journeyId, edge }: JourneyCall, { calls, skips }: MarkedCalls): CommandResult {
+  const listed = listCalls(design, { journeyId, callerId: edge.source }, () => calls);
+  if (!listed.ok) return listed;
+  const journey = required(listed.value.journeys.get(journeyId), "the journey");
+  const route = journey.route?.map((entry) => (entry.caller === edge.source ? { ...entry, skips } : entry));
+  return succeed(withRecord(listed.value, "journeys", withField(journey, "route", route)));
+}
+
+interface SetJourneyCallArgs extends JourneyCall {
+  /** A rate becomes a count, and 0 leaves the call out. Undefined makes the journey follow the connection again. */
+  readonly rate: ConnectionRate | undefined;
+}
+
+/** Sets one journey's amount over a connection. */
+export const setJourneyCall: Command<SetJourneyCallArgs> = (design, { rate, ...at }) => {
+  const { journeyId, edge } = at;
+  if (!design.journeys.has(journeyId)) return rejectUnknownId("journeys", journeyId);
+  if (rate === undefined) return resetCall(design, at);
+  const refuse = (message: string): CommandResult => rejectRouteEdit(design, journeyId, message);
+  const journey = journeyName(design, journeyId);
+  if (!reachedBy(design, journeyId).has(edge.source))
+    return refuse(`${journey} doesn't reach ${nodeName(design, edge.source)}. Deselect it to change the connection.`);
+  if (!("perSecond" in rate))
+    return finishRouteEdit(design, journeyId, setCount(design, at, "calls" in rate ? rate.calls : rate.fraction));
+  if (edge.settings?.["ratePerSecond"] !== undefined)
+    return refuse(`${connectionName(design, edge)} has one rate for all journeys. Deselect ${journey} to change it.`);
+  // A count multiplies the requests that meet the call's condition, but a percentage can be of all requests.
+  const count = rate.perSecond / rateAddedBy(design, at, 1);
+  const calls = count >= 1 ? count : rate.perSecond / (4 * rateAddedBy(design, at, 0.25));
+  if (Number.isFinite(calls)) return setJourneyCall(design, { ...at, rate: { calls: roundToDigits(calls, 6) } });
+  return refuse(`${journey} can't make this call at that rate. Change the journey's rate in the table.`);
+};
+
+/** Returns the calls per second that a connection gains if a journey's count doubles. */
+function rateAddedBy(design: Design, at: JourneyCall, count: number): number {
+  const rateWith = (calls: number): number => {
+    const changed = setCount(design, at, calls);
+    return changed.ok ? (connectionRatesOf(changed.value)?.perSecond.get(at.edge.id) ?? 0) : 0;
+  };
+  return rateWith(2 * count) - rateWith(count);
+}
+
+function setCount(design: Design, at: JourneyCall, count: number): CommandResult {
+  const { journeyId, edge } = at;
+  const list = markedCallsOf(design, at);
+  const own = list.calls.find((call) => call.edge === edge.id);
+  const targets = routableEdges(design, edge.source).filter(isPicked);
+  const target = targets.find((each) => each.edge.id === edge.id);
+  const others = target === undefined ? [] : excluding(targets, [target]);
+  const rivals = list.calls.filter((call) => call.path === own?.path && others.some((to) => to.edge.id === call.edge));
+  const hasCopy = others.some(({ copyGroup }) => copyGroup === target?.copyGroup);
+  // Unlike a router, a queue can deliver only some of its messages.
+  const takesAll = rivals.length === 0 && target?.source.kind.role !== "broker";
+  const cannotHold = count === 0 ? hasCopy : count < 1 && takesAll;
+  if (target !== undefined && cannotHold) {
+    const reason = count === 0 ? "has copies that share" : "is the only target of";
+    const cause = `${nodeName(design, edge.target)} ${reason} ${journeyName(design, journeyId)}`;
+    return rejectRouteEdit(design, journeyId, `${cause}. Deselect the journey to change the connection.`);
+  }
+  const all = own === undefined ? [...list.calls, { edge: edge.id }] : list.calls;
+  const calls = withRemainder(all, rivals, 1 - count).flatMap((call) => {
+    if (call.edge !== edge.id) return call;
+    return count === 0 ? [] : withCount(design, at, call, count);
+  });
+  return storeList(design, at, { calls, skips: count === 0 ? [...list.skips, edge.id] : list.skips });
+}
+
+/** A router's other targets get what a percentage leaves. If all have a share, they keep their proportions. */
+function withRemainder(calls: Calls, rivals: Calls, remainder: number): Calls {
+  if (remainder <= 0) return excluding(calls, rivals);
+  const shareOf = (call: RouteCall): number => call.weight ?? call.calls ?? 1;
+  const shared = rivals.filter((call) => call.weight !== undefined || shareOf(call) < 1);
+  if (shared.length < rivals.length && sumBy(shared, shareOf) < remainder) return calls;
+  const scale = remainder / (sumBy(rivals, shareOf) || 1);
+  return calls.flatMap((call): Calls => {
+    if (!rivals.includes(call)) return [call];
+    const share = roundToDigits(scale * shareOf(call), 12);
+    const overrides = unique([...(call.overrides ?? []), "calls" as const]);
+    return share === 0 ? [] : [{ ...omit(call, "weight"), calls: share, overrides }];
+  });
+}
+
+function withCount(design: Design, { journeyId, edge }: JourneyCall, old: RouteCall, count: number): RouteCall {
+  const journey = required(design.journeys.get(journeyId), "the journey");
+  const hop = { ...edge, first: [{ edge: edge.id }], fields: { calls: count } };
+  const [followed = old] = withImpliedFields(design, journey, hop);
+  // Beside a cache, a percentage is of all requests unless the connection has a condition.
+  const isShare = count < 1 && followed.condition === "always";
+  const wasShare = Number(old.calls) < 1 && old.condition === "always";
+  const condition = isShare || wasShare ? followed.condition : old.condition;
+  const call = withField(omit(omit(old, "joined"), "weight"), "condition", condition);
+  // A listed call gets only stated values from its connection, so it must keep a guessed operation itself.
+  const isOwn = (key: FollowedKey): boolean =>
+    key === "calls" || (key === "condition" && isShare) || (call[key] !== undefined && call[key] !== followed[key]);
+  return { ...withField(call, "calls", count === 1 ? undefined : count), overrides: followedKeys.filter(isOwn) };
+}
+
+const resetCall: Command<JourneyCall> = (design, at) => {
+  const { journeyId, edge } = at;
+  const counts = userSettings(edge)["calls"];
+  if (!isPlainRecord(counts)) return resetListedCall(design, at);
+  // Calls by journey leave out a journey without a value, so it gets the default until all of them have it.
+  const reset = { ...counts, [journeyId]: 1 };
+  const isUniform = edgeUsesOf(design, edge).every(({ journey }) => reset[journey.id] === 1);
+  const changed = setEdgeSetting(design, { id: edge.id, key: "calls", value: isUniform ? undefined : reset });
+  return changed.ok ? resetListedCall(changed.value, at) : changed;
+};
+
+/** A list that then says nothing of its own leaves the route. */
+const resetListedCall: Command<JourneyCall> = (design, at) => {
+  const { journeyId, edge } = at;
+  const list = markedCallsOf(design, at);
+  const isOwn = (call: RouteCall): boolean => call.edge === edge.id;
+  const isSkipped = list.skips.includes(edge.id);
+  if (!isSkipped && !list.calls.some((call) => isOwn(call) && call.overrides)) return succeed(design);
+  const additional = additionalEdgeIds(design, edge.source);
+  const isTarget = (id: string): boolean => !additional.includes(id);
+  const skips = excluding(list.skips, [edge.id]);
+  const calls = list.calls.map((call) => {
+    if (isOwn(call)) return omit(call, "overrides");
+    // The targets' shares add up to 100%, so none can follow its connection alone.
+    const isShare = isTarget(edge.id) && isTarget(call.edge) && Number(call.calls) < 1;
+    return isShare ? withField(call, "overrides", nonEmpty(excluding(call.overrides ?? [], ["calls"]))) : call;
+  });
+  // A router's target never joins a list by itself.
+  if (isSkipped && isTarget(edge.id)) calls.push({ edge: edge.id });
+  const isDerived = (call: RouteCall): boolean =>
+    call.joined ?? (!call.overrides && !call.label && (isOwn(call) || isTarget(call.edge)));
+  const unlisted = setRouteCalls(design, { journeyId, callerId: edge.source, calls: null });
+  if (unlisted.ok && skips.length === 0 && calls.every(isDerived)) {
+    const targetsIn = (each: Calls): readonly string[] => edgeIdsOf(each).filter(isTarget).toSorted();
+    const guessed = journeyCallsOf(updateGuesses(design, unlisted.value), catalog, journeyId, edge.source);
+    // A single target is the journey's choice, even if it's also the guess.
+    if (targetsIn(calls).length !== 1 && sameJson(targetsIn(calls), targetsIn(guessed))) return unlisted;
+  }
+  return storeList(design, at, { calls, skips });
+};
