@@ -29,27 +29,15 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
     await expect(componentNode(page, "Stripe").getByRole("img", { name: /^Step 3 adds/ })).toBeVisible();
   });
 
-  await test.step("a click removes a connection after a hint, and the toast undoes that", async () => {
+  await test.step("a click selects a connection, and J opens its rate", async () => {
     const { x, y } = await pointOn(payment, 0.9);
-    await page.mouse.move(x, y);
-    await expect(page.getByRole("tooltip")).toContainText("Click to remove from New journey");
     await page.mouse.click(x, y);
-    await expect(steps).toHaveCount(2);
-    await expect(payment).not.toHaveAccessibleName(isInJourney);
-    await page.getByRole("region", { name: "Messages" }).getByRole("button", { name: "Undo" }).click();
-    await expect(steps).toHaveCount(3);
-  });
-
-  await test.step("Shift+click only selects a connection, and J toggles it", async () => {
-    const { x, y } = await pointOn(payment, 0.9);
-    await page.keyboard.down("Shift");
-    await page.mouse.click(x, y);
-    await page.keyboard.up("Shift");
-    await expect(bar.getByRole("button", { name: "Remove from journey" })).toBeVisible();
-    await page.keyboard.press("j");
-    await expect(payment).not.toHaveAccessibleName(isInJourney);
-    await bar.getByRole("button", { name: "Add to journey" }).click();
+    await expect(inspectorPane(page)).toBeVisible();
     await expect(payment).toHaveAccessibleName(isInJourney);
+    await page.keyboard.press("j");
+    await page.getByRole("dialog", { name: "Change rate" }).getByRole("textbox").fill("0");
+    await page.keyboard.press("Enter");
+    await expect(payment).not.toHaveAccessibleName(isInJourney);
   });
 
   await test.step("the inspector switches the journey to a fixed number of users", async () => {

@@ -57,19 +57,15 @@ test("journeys get traced paths, and then new connections", async ({ page }) => 
     await expect(connection(page, "API gateway to Search service")).toHaveAccessibleName(/not in any journey/);
   });
 
-  await test.step("a new connection joins the selected journey, or offers to", async () => {
+  await test.step("a service's new connection joins the journeys that reach it, whichever is selected", async () => {
     await openTab(page, "Overview");
-    const help = connection(page, "API gateway to Help");
-    await quickAdd(page, "API gateway -> Help");
-    await expect(help).toHaveAccessibleName(/not in any journey/);
-    await page.getByRole("button", { name: "Add to 4 journeys" }).click();
-    await expect(help).toHaveAccessibleName(/ 3,280\s/);
+    await journeyRow(page, "Browse").click();
+    await quickAdd(page, "Order service -> Gifts");
+    await expect(connection(page, "Order service to Gifts")).toHaveAccessibleName(/ 60\s/);
+  });
 
-    await openTab(page, "Overview");
-    await journeyRow(page, "Checkout").click();
-    await quickAdd(page, "API gateway -> Gifts");
-    await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
-    await page.getByRole("button", { name: /^Undo: / }).click();
-    await expect(connection(page, "API gateway to Gifts")).toHaveCount(0);
+  await test.step("a router's new target gets no traffic from a traced journey", async () => {
+    await quickAdd(page, "API gateway -> Help");
+    await expect(connection(page, "API gateway to Help")).toHaveAccessibleName(/not in any journey/);
   });
 });

@@ -2,8 +2,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
-import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
-import { withCallIndices } from "#src/analysis/compile/trace-routing.ts";
 import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { stepNumbersByNode } from "#src/analysis/metrics/steps/sequence-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -24,17 +22,14 @@ function reportsOf(design: Design): readonly SolverReport[] {
 }
 
 function expectListedCalls(design: Design, sequence: JourneySequence): void {
-  const { journey, items } = withCallIndices(design, catalog, sequence);
+  const { journey, items } = sequence;
   for (const call of sequenceCalls(items)) {
     const listed = listedCalls(design.journeys.get(journey) ?? {}, call.target);
     if (call.omitted !== undefined || call.visits === 0) continue;
     const made = directCalls(call.items);
-    for (const [index, { edge, condition }] of (
-      listed ?? journeyCallsOf(design, catalog, journey, call.target)
-    ).entries()) {
+    for (const [index, { edge, condition }] of (listed ?? []).entries()) {
       const found = made.filter((each) => each.edge === edge).map(({ callIndex }) => callIndex);
-      const isRequired = listed !== null && condition !== "read" && condition !== "write";
-      if (isRequired || (listed === null && found.length > 0)) expect(found, `${journey} ${edge}`).toContain(index);
+      if (condition !== "read" && condition !== "write") expect(found, `${journey} ${edge}`).toContain(index);
     }
   }
 }

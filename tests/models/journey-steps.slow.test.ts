@@ -2,8 +2,6 @@ import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { reportAt } from "#src/analysis/compile/analyze.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
-import { applyConnectionEdit, planConnectionToggle } from "#src/analysis/editing/journeys/toggle-connection.ts";
-import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import {
   describeStep,
   formatStepLatency,
@@ -11,7 +9,6 @@ import {
   journeySteps,
   journeyToFeature,
 } from "#src/analysis/metrics/steps/journey-steps.ts";
-import { handledByOf, movedJourneys } from "#src/analysis/paths/handled-by.ts";
 import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
 import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
@@ -199,60 +196,6 @@ describe("tracing paths without solving", () => {
     const [journey] = unwrap(traceRouting(design, catalog)).journeys;
     expect(journey?.flow?.nodes).toEqual(["client", "a", "b"]);
     expect(journey?.flow?.edges).toEqual(reportOf(design).journeys[0]?.flow?.edges);
-  });
-});
-
-describe("toggling a connection", () => {
-  const servicesOf = (design: Design, journeyId: string): readonly string[] =>
-    handledByOf(design, journeyId)?.current.map(({ id }) => id) ?? [];
-
-  /** Toggles every connection in every journey, and returns the number of edits. */
-  function expectTogglesToWork(design: Design): number {
-    const before = reportOf(design, 0.01);
-    let edits = 0;
-    for (const journeyId of design.journeys.keys()) {
-      for (const edgeId of design.edges.keys()) {
-        const edit = planConnectionToggle(design, before, journeyId, edgeId);
-        if (edit.action === null) continue;
-        edits += 1;
-        const edited = unwrap(applyConnectionEdit(design, edit));
-        const after = reportOf(edited, 0.01);
-        const subject = `${edit.action} ${edgeId} in ${journeyId}`;
-        expect(inferTraffic(edited), subject).toBe(edited);
-        expect(stepsOf(after, journeyId).edgeIds.has(edgeId), subject).toBe(edit.action === "add");
-        const moved = movedJourneys(design, edited, journeyId);
-        // If the edit leaves the journey with one service, other journeys' guesses may only drop that service.
-        for (const id of moved) {
-          const taken = servicesOf(edited, journeyId);
-          expect([taken.length, handledByOf(edited, id)?.isGuess], subject).toEqual([1, true]);
-          expect(servicesOf(edited, id), subject).toEqual(servicesOf(design, id).filter((each) => each !== taken[0]));
-        }
-        for (const { id } of before.journeys.filter((other) => other.id !== journeyId && !moved.includes(other.id)))
-          expect(stepsOf(after, id).edgeIds, subject).toEqual(stepsOf(before, id).edgeIds);
-      }
-    }
-    return edits;
-  }
-
-  it.each([
-    "users 2k/s -> lb -> api -> redis, postgres, stripe",
-    "users reads 900/s writes 100/s -> lb -> catalog api, checkout api\ncatalog api -> redis, postgres\ncheckout api -> postgres, kafka\nkafka -> worker -> s3",
-    "users 1k/s -> cdn, gateway\ngateway -> api -> postgres, read replica",
-    "users reads 900/s writes 100/s -> api gateway -> orders, search, accounts",
-  ])("changes only the selected journey in %s", (text) => {
-    expect(expectTogglesToWork(sketchFrom(text))).toBeGreaterThan(4);
-  });
-
-  it.each(["url-shortener", "photo-sharing"])("changes only the selected journey in %s", async (id) => {
-    expect(expectTogglesToWork(await templateDesign(id))).toBeGreaterThan(4);
-  });
-
-  it("explains why a connection can't be added", () => {
-    const design = services({ a: 1, b: 1, c: 1 }, { "client a": {}, "a b": { calls: {} }, "b c": {} });
-    expect(planConnectionToggle(design, reportOf(design), "j", "b-c")).toEqual({
-      action: null,
-      reason: "j doesn't reach b yet.",
-    });
   });
 });
 

@@ -1,15 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
-import {
-  addCall,
-  moveCall,
-  removeCall,
-  setCallParallel,
-  setHandledBy,
-} from "#src/analysis/editing/journeys/call-commands.ts";
+import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
+import { setHandledBy } from "#src/features/interview/model/routes/set-handled-by.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { importChart } from "../support/io/charts.ts";
@@ -117,40 +112,34 @@ describe("calls through one router", () => {
     expect(outline(importChart(chart.replaceAll("; ", "\n")).design)).toBe("gateway(hotel), gateway(review)");
   });
 
-  it("can be added, moved, and removed", () => {
-    const at = { journeyId: "j", callerId: "app" };
-    const design = run(typed(topology, "app -> hotel"), addCall, { ...at, targetId: "review" });
-    expect(outline(run(design, addCall, { ...at, targetId: "tax" }))).toBe(via("hotel", "review", "tax"));
-    expect(outline(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))).toBe(via("review", "hotel"));
-    expect(routesOf(run(design, removeCall, { ...at, index: 0 }))).toEqual(routesOf(typed(topology, "app -> review")));
+  it("have no single service, and stay if another one's service is deleted", () => {
+    const design = typed(topology, "app -> hotel; app -> review");
     expect(() => run(design, setHandledBy, { journeyId: "j", handlerId: "review" })).toThrow("makes several calls");
     expect(edgeRatesOf(run(design, removeItems, { ids: ["review"] }))["gateway>hotel"]).toBe(10);
   });
 });
 
 describe("a cache condition", () => {
-  const at = { journeyId: "j", callerId: "api" };
-  const design = typed("", "app -> api -> redis, mysql, memcached, mongodb");
-
   it("keeps its call after the lookup", () => {
-    const reason = /MySQL is called only on a miss of Redis/i;
-    expect(() => run(design, moveCall, { ...at, index: 1, toIndex: 0 })).toThrow(reason);
-    expect(() => run(design, moveCall, { ...at, index: 0, toIndex: 3 })).toThrow(reason);
-    expect(() => run(design, setCallParallel, { ...at, index: 1, isParallel: true })).toThrow(reason);
-    const write = typed("", "app -> api -> redis, mysql", "writes");
-    expect(outline(run(write, moveCall, { ...at, index: 1, toIndex: 0 }))).toBe("api(mysql, redis)");
+    const design = typed("", "app -> api -> redis, mysql, memcached, mongodb");
+    const args = { id: "api-to-mysql", with: "api-to-redis" };
+    expect(() => run(design, setEdgeParallel, args)).toThrow(/MySQL is called only on a miss of Redis/i);
   });
 
   it("keeps its cache if another one becomes nearer", () => {
-    const two = typed("memcached 50% hit rate", "app -> api -> redis, mysql; api -> memcached: always; api -> mongodb");
-    expect(edgeRatesOf(run(two, moveCall, { ...at, index: 2, toIndex: 1 }))).toEqual(edgeRatesOf(two));
+    const design = typed(
+      "memcached 50% hit rate",
+      "app -> api -> redis, mysql; api -> memcached: always; api -> mongodb",
+    );
+    const moved = run(design, setEdgeParallel, { id: "api-to-memcached", with: "api-to-redis" });
+    expect(edgeRatesOf(moved)).toEqual(edgeRatesOf(design));
   });
 });
 
 it("marks an inherited write and an inferred cache miss in the sequence", () => {
   const chipsOf = (options: string): readonly string[] => {
     const design = typed("prices -> redis, mysql", `app -> api -> prices${options}`, "writes");
-    const { rows } = layoutSequence(design, sequenceOf(design), { showMetrics: false, isEditable: true });
+    const { rows } = layoutSequence(design, sequenceOf(design), { showMetrics: false, isInteractive: true });
     return rows.flatMap(({ chips }) => chips.map(({ text }) => text));
   };
   expect(["", ": as write", ": as read"].map(chipsOf)).toEqual([["assumed write"], [], ["on cache miss"]]);

@@ -4,26 +4,16 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
 import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
 import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
-import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
-import {
-  addCall,
-  moveCall,
-  removeCall,
-  resetRoute,
-  setCallParallel,
-  setHandledBy,
-  updateCall,
-} from "#src/analysis/editing/journeys/call-commands.ts";
+import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
 import { setEdgeParallel, sharedCallNumbers } from "#src/analysis/editing/journeys/call-order.ts";
 import { describeGuessedRoutes, withHandledBy } from "#src/analysis/editing/journeys/guessed-routes.ts";
-import { joiningJourney, setJourneyCalls } from "#src/analysis/editing/journeys/toggle-connection.ts";
+import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
+import { handledByOf } from "#src/analysis/paths/handled-by.ts";
 import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
-import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { Command, Design, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { setHandledBy } from "#src/features/interview/model/routes/set-handled-by.ts";
 import { callRates } from "../support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -50,6 +40,12 @@ const ratesOf = (design: Design) =>
 const edgeTo = (design: Design, id: string) => [...design.edges.values()].find(({ target }) => target === id)?.id ?? "";
 const send = (design: Design, journeyId: string, handlerId: string | null) =>
   run(design, setHandledBy, { journeyId, handlerId });
+
+/** Sets the components that the API calls in a journey, in order. */
+function trace(design: Design, journeyId: string, targetIds: readonly string[]): Design {
+  const calls = targetIds.map((targetId) => ({ callerId: "api", targetId }));
+  return run(design, tracePath, { journeyId, calls: [{ callerId: "app", targetId: "api" }, ...calls] });
+}
 
 const gateway = "app -> lb -> api gateway -> menu, orders, stock";
 
@@ -89,15 +85,6 @@ describe("Handled by", () => {
     expect([design, confirmed].map((each) => handledByOf(each, "buy")?.isGuess)).toEqual([true, false]);
     expect(handledByOf(confirmed, "browse")?.isGuess).toBe(true);
   });
-
-  it("follows a count of 1 on a router's connection", () => {
-    const design = shop(gateway);
-    const handledBy = handledByOf(
-      run(design, setJourneyCalls, { journeyId: "buy", edgeId: edgeTo(design, "stock"), count: 1 }),
-      "buy",
-    );
-    expect(handledBy && formatHandlers(handledBy)).toBe(nodeName(design, "stock"));
-  });
 });
 
 describe("views of routes", () => {
@@ -108,12 +95,12 @@ describe("views of routes", () => {
   }
 
   it("labels connections with the calls of routes, not with replaced settings", () => {
-    const design = shop("app -> api -> redis, postgres\napi -> pricing: x3");
-    const at = { journeyId: "browse", callerId: "api", index: 2 };
-    const routed = run(run(design, removeCall, at), updateCall, { ...at, journeyId: "buy", fields: { calls: null } });
+    const design = shop("app -> api -> redis, postgres, pricing");
+    const browsed = trace(design, "browse", ["redis", "postgresql"]);
+    const routed = trace(browsed, "buy", ["postgresql", "pricing"]);
     expect(textOf(routed, "pricing")).toEqual({ guess: "", label: "buy only" });
     expect(textOf(routed, "postgresql")).toEqual({ guess: "", label: "on cache miss" });
-    expect(textOf(run(routed, removeCall, { ...at, journeyId: "buy" }), "pricing")?.label).toBe("not in any journey");
+    expect(textOf(trace(routed, "buy", ["postgresql"]), "pricing")?.label).toBe("not in any journey");
   });
 
   it("shows a typed share at a router as a percentage", () => {
@@ -121,13 +108,12 @@ describe("views of routes", () => {
   });
 
   it("numbers calls only if all journeys agree, and makes them parallel in routes too", () => {
-    const at = { journeyId: "buy", callerId: "api", index: 0 };
-    const design = run(shop("app -> api -> menu, pricing, stock"), removeCall, at);
+    const design = trace(shop("app -> api -> menu, pricing, stock"), "buy", ["pricing", "stock"]);
     const joined = run(design, setEdgeParallel, { id: edgeTo(design, "stock"), with: edgeTo(design, "pricing") });
     expect([...sharedCallNumbers(joined, "api").values()]).toEqual([1, 2, 2]);
     const split = run(joined, setEdgeParallel, { id: edgeTo(design, "stock"), with: null });
     expect([...sharedCallNumbers(split, "api").values()]).toEqual([1, 2, 3]);
-    expect(sharedCallNumbers(run(design, moveCall, { ...at, toIndex: 1 }), "api").size).toBe(0);
+    expect(sharedCallNumbers(trace(design, "buy", ["stock", "pricing"]), "api").size).toBe(0);
   });
 
   const text = readFileSync(new URL("../support/realistic/food-guessed.plimsoll.json", import.meta.url), "utf8");
@@ -161,48 +147,24 @@ describe("views of routes", () => {
   });
 });
 
-describe("call commands", () => {
-  const design = shop("app -> api -> redis, postgres, pricing\npricing -> lb -> tax 1, tax 2\nfraud");
-  const at = { journeyId: "browse", callerId: "api" };
-  const callsOf = (edited: Design) => journeyCallsOf(edited, catalog, "browse", "api");
+describe("a traced route", () => {
+  const design = shop("app -> api -> redis, postgres, pricing\nfraud");
 
   it("adds a connection that only one journey uses", () => {
-    expect(ratesOf(run(design, addCall, { ...at, targetId: "fraud" }))["fraud"]).toBe(100);
+    expect(ratesOf(trace(design, "browse", ["fraud"]))["fraud"]).toBe(100);
   });
 
-  it("reuses a path through a router", () => {
-    const edited = run(design, addCall, { ...at, callerId: "pricing", targetId: "tax-1" });
-    expect(edited.edges.size).toBe(design.edges.size);
-    expect(ratesOf(edited)).toMatchObject({ "tax-1": 105, "tax-2": 105 });
-  });
-
-  it("reads the database on every request if the cache is removed", () => {
+  it("reads the database on every request if it leaves out the cache", () => {
     expect(ratesOf(design)["postgresql"]).toBeLessThan(50);
-    expect(ratesOf(run(design, removeCall, { ...at, index: 0 }))["postgresql"]).toBe(110);
+    expect(ratesOf(trace(design, "browse", ["postgresql", "pricing"]))["postgresql"]).toBe(110);
   });
 
-  it("joins and splits parallel calls, sets and clears fields, and resets", () => {
-    const joined = run(design, setCallParallel, { ...at, index: 2, isParallel: true });
-    expect(callsOf(joined).map(({ parallel }) => parallel)).toEqual([undefined, 1, 1]);
-    expect(callsOf(run(joined, setCallParallel, { ...at, index: 2, isParallel: false }))).toEqual(callsOf(design));
-    const tripled = run(design, updateCall, { ...at, index: 2, fields: { calls: 3, label: "Get price" } });
-    expect(ratesOf(tripled)["pricing"]).toBe(310);
-    expect(callsOf(run(tripled, updateCall, { ...at, index: 2, fields: { calls: null, label: " " } }))).toEqual(
-      callsOf(design),
-    );
-    expect(run(tripled, resetRoute, { journeyId: "browse" })).toEqual(design);
+  it("returns to the guesses after a reset", () => {
+    expect(run(trace(design, "browse", ["pricing"]), resetRoute, { journeyId: "browse" })).toEqual(design);
   });
 
-  it("rejects an endless route, a missing call, and a call to a client", () => {
-    expect(() => run(design, addCall, { ...at, callerId: "pricing", targetId: "api" })).toThrow(/never end/);
-    expect(() => run(design, removeCall, { ...at, index: 3 })).toThrow(/has no call 4 in browse/);
-    expect(() => run(design, addCall, { ...at, targetId: "app" })).toThrow(/can't be called/);
-  });
-
-  it("adds a drawn connection to the selected journey's route", () => {
-    const listed = run(design, removeCall, { ...at, index: 2 });
-    const args = { edge: { id: "new", source: "api", target: "fraud", guessed: {} } };
-    expect(callsOf(run(listed, joiningJourney(addEdge, "browse"), args)).at(-1)).toEqual({ edge: "new" });
+  it("can't call a client", () => {
+    expect(() => trace(design, "browse", ["app"])).toThrow(/can't be called/);
   });
 });
 
@@ -211,11 +173,6 @@ it("doesn't offer a DNS resolver as a journey's service", async () => {
 });
 
 describe("a target for writes", () => {
-  it("gets no reads after the writes bypass its gateway", () => {
-    const design = shop("app -> lb -> orders, api gateway\napi gateway -> menu, billing");
-    expect(ratesOf(send(design, "buy", "orders"))).toMatchObject({ orders: 10, billing: 0 });
-  });
-
   it("gets no reads after a new journey is named for another service", () => {
     const design = shop("app -> lb -> menu, billing, stock");
     const added = { id: "count", name: "Count stock", source: "app", ratePerSecond: 2, guessed: {} };

@@ -1,10 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { addCall } from "#src/analysis/editing/journeys/call-commands.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
-import { joiningJourney } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
-import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
@@ -22,11 +19,6 @@ const page = (topology: string, targets: readonly string[]): Design =>
   applyTextSyntax(`app (client); ${topology}
 journey Save: writes 100/s { app -> account }
 journey Page: reads 10/s { ${targets.map((id) => `app -> ${id}`).join("; ")} }`).design;
-
-function addCallToNew(design: Design, kind: string): Design {
-  const added = run(design, addNode, { node: { id: "watchlist", name: "Watchlist", kind, guessed: {} }, kinds });
-  return run(added, addCall, { journeyId: "page", callerId: "app", targetId: "watchlist" });
-}
 
 describe.each([
   "app -> gateway -> account, news, quote, tax",
@@ -62,17 +54,9 @@ describe.each([
 
     it("makes all its calls if the client is reconnected", () => {
       for (const edge of [...design.edges.values()].filter(({ source }) => source === "app"))
-        for (const draw of [addEdge, joiningJourney(addEdge, "page")])
-          expect(edgeRatesOf(run(run(design, removeItems, { ids: [edge.id] }), draw, { edge }))).toEqual(
-            edgeRatesOf(design),
-          );
-    });
-
-    it("calls a new service through the router of the previous call", () => {
-      const router = edgeTo(targets.at(-1))?.source.replace("inner", "gateway");
-      expect(edgeRatesOf(addCallToNew(design, "service"))).toEqual(
-        edgeRatesOf(page(`${topology}; ${router} -> watchlist (service)`, [...targets, "watchlist"])),
-      );
+        expect(edgeRatesOf(run(run(design, removeItems, { ids: [edge.id] }), addEdge, { edge }))).toEqual(
+          edgeRatesOf(design),
+        );
     });
   });
 });
@@ -87,20 +71,6 @@ it.each(["app -> gateway", "app -> nginx -> gateway"])(
     expect(rates).toMatchObject({ "gateway>account": 100, "gateway>news": 10, "gateway>quote": 10 });
   },
 );
-
-it.each(["cdn", "external-api"])("connects a page directly to a new %s", (kind) => {
-  expect(edgeRatesOf(addCallToNew(balanced, kind))["app>watchlist"]).toBe(10);
-});
-
-it.each(["load balancer", "api gateway"])("sends no other journey to a new service behind a %s", (kind) => {
-  const { design } = applyTextSyntax(`app (client) writes 100/s -> edge (${kind}) -> server 1, server 2
-journey Page: reads 10/s { app -> server 1 }`);
-  expect(edgeRatesOf(addCallToNew(design, "service"))).toEqual({
-    ...edgeRatesOf(design),
-    "app>edge": 120,
-    "edge>watchlist": 10,
-  });
-});
 
 it.each([
   "app reads 10/s -> api -> redis; api -> prices: on miss",

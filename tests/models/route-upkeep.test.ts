@@ -1,13 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { describeChanges } from "#src/analysis/comparison/compare-designs.ts";
-import {
-  moveCall,
-  removeCall,
-  resetRoute,
-  setCallParallel,
-  updateCall,
-} from "#src/analysis/editing/journeys/call-commands.ts";
+import { listCalls } from "#src/analysis/editing/journeys/call-commands.ts";
 import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import { applyVariations } from "#src/analysis/uncertainty/apply-variations.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
@@ -25,7 +19,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { copyFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { listedCalls } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { callRatesAt } from "#tests/support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
@@ -104,11 +98,24 @@ test.each([
   });
 });
 
-const at = (index: number) => ({ journeyId: "order", callerId: "order-service", index });
-const labeled = run(food, updateCall, { ...at(0), fields: { label: "Reserve" } });
+type Calls = readonly RouteCall[];
+
+/** Changes the calls of the order service. */
+function edit(design: Design, change: (calls: Calls) => Calls): Design {
+  const caller = { journeyId: "order", callerId: "order-service" };
+  return run(design, (current) => listCalls(current, caller, change), null);
+}
+
+function withFirstCall(design: Design, fields: Partial<RouteCall>): Design {
+  return edit(design, (calls) => calls.map((call, index) => (index === 0 ? { ...call, ...fields } : call)));
+}
+
+const lastToFront = (calls: Calls): Calls => [...calls.slice(-1), ...calls.slice(0, -1)];
+const labeled = withFirstCall(food, { label: "Reserve" });
 
 test("concurrent edits of one caller's calls all apply, and undo reverts only its own", () => {
-  const [moved, removed] = [run(food, moveCall, { ...at(3), toIndex: 0 }), run(food, removeItems, { ids: [id] })];
+  const moved = edit(food, lastToFront);
+  const removed = run(food, removeItems, { ids: [id] });
   for (const edits of [
     [labeled, moved, removed],
     [removed, moved, labeled],
@@ -126,7 +133,7 @@ test("concurrent edits of one caller's calls all apply, and undo reverts only it
 
 test("labeling a listed call needs no new analysis", () => {
   expect(changeScopeOf(diffDesigns(food, labeled))).toBe("drawing");
-  const doubled = run(labeled, updateCall, { ...at(0), fields: { calls: 2 } });
+  const doubled = withFirstCall(labeled, { calls: 2 });
   expect(changeScopeOf(diffDesigns(food, doubled))).toBe("metrics");
 });
 
@@ -162,12 +169,12 @@ test("a comparison describes each change of a route", () => {
     );
   expect(
     [
-      run(blocks, moveCall, { ...at(1), toIndex: 0 }),
-      run(blocks, setCallParallel, { ...at(1), isParallel: true }),
-      run(run(blocks, removeCall, at(0)), removeCall, at(0)),
-      run(blocks, updateCall, { ...at(0), fields: { calls: 3 } }),
-      run(blocks, updateCall, { ...at(0), fields: { label: "Save" } }),
-      run(blocks, resetRoute, at(0)),
+      edit(blocks, lastToFront),
+      edit(blocks, (calls) => calls.map((call) => ({ ...call, parallel: 1 }))),
+      edit(blocks, () => []),
+      withFirstCall(blocks, { calls: 3 }),
+      withFirstCall(blocks, { label: "Save" }),
+      run(blocks, setRouteCalls, { journeyId: "order", callerId: "order-service", calls: null }),
     ].flatMap(changesTo),
   ).toEqual([
     "Order: Order service now calls Stripe then Orders DB (was Orders DB then Stripe)",

@@ -47,7 +47,7 @@ describe.each([...realisticDesigns, ...generatedDesigns(bySize({ small: 2, full:
         const expanded = new Set(rows.flatMap(({ chips }) => chips.flatMap(({ toggle }) => toggle ?? [])));
         for (const options of [
           { showAsyncCalls: true },
-          { width: 400, isEditable: true },
+          { width: 400, isInteractive: true },
           { width: 1000, expanded },
           { maxDepth: 2 },
         ]) {

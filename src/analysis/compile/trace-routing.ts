@@ -3,13 +3,12 @@ import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
-import type { JourneyFlowReport, RoutingReport } from "#src/core/results/journey-flow-report.ts";
-import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
-import { findById, getOrCreate } from "#src/core/util/collections.ts";
+import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
-import { journeyCallsOf } from "./journey-calls.ts";
 import { effectiveMode } from "./resolve/batches.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { conditionReport } from "./results/edge-reports.ts";
@@ -17,8 +16,6 @@ import { flowReport } from "./results/journey-reports.ts";
 import { unboundedLoopError } from "./unbounded-loops.ts";
 
 type Routing = Result<RoutingReport, readonly Problem[]>;
-
-const sequences = new WeakMap<JourneyFlowReport, JourneySequence>();
 
 /**
  * Returns where each journey's requests go while nothing is overloaded. It doesn't solve the queueing model, so it's fast
@@ -48,19 +45,7 @@ export const traceRouting = memoize((design: Design, catalog: Catalog): Routing 
 export function traceSequence(design: Design, catalog: Catalog, journeyId: string): JourneySequence | null {
   const routing = traceRouting(design, catalog);
   const flow = routing.ok ? findById(routing.value.journeys, journeyId)?.flow : undefined;
-  return flow === undefined
-    ? null
-    : getOrCreate(sequences, flow, () => withCallIndices(design, catalog, flow.sequence));
-}
-
-/** Sets `callIndex` at the callers that the route doesn't list. Only editing needs it, so an analysis skips this work. */
-export function withCallIndices(design: Design, catalog: Catalog, sequence: JourneySequence): JourneySequence {
-  const items = mapCalls(sequence.items, ({ caller, edge, callIndex }) => {
-    const index =
-      callIndex ?? journeyCallsOf(design, catalog, sequence.journey, caller).findIndex((call) => call.edge === edge);
-    return { callIndex: index === -1 ? null : index };
-  });
-  return { ...sequence, items };
+  return flow?.sequence ?? null;
 }
 
 /** Returns the IDs of the batched connections that reports call async. Null if the design doesn't compile. */

@@ -54,7 +54,7 @@ export function edgeUsesOf(current: Design, { id, source }: DesignEdge): readonl
     }));
 }
 
-export function callCountOf({ calls }: Pick<EdgeUse, "calls">): number {
+function callCountOf({ calls }: Pick<EdgeUse, "calls">): number {
   return sumBy(calls, (call) => call.calls ?? 1);
 }
 

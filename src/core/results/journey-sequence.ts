@@ -12,10 +12,7 @@ export interface SequenceCall {
   readonly edge: string;
   readonly caller: string;
   readonly target: string;
-  /**
-   * The index in the caller's list from `journeyCallsOf`. Null for replication and fallbacks, which routes don't list.
-   * In a report, it's also null if the route doesn't list the caller, until `withCallIndices` sets it.
-   */
+  /** The index in the list that the route has for the caller. Null if the route doesn't list the call. */
   readonly callIndex: number | null;
   /** The caller waits for a `sync` call, and for the broker's acknowledgment of a `publish` call. */
   readonly mode: "sync" | "publish" | "async" | "replication";

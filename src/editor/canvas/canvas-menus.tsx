@@ -52,7 +52,6 @@ const nodeActions = [
   "delete",
 ];
 const edgeActions = [
-  "toggle-journey-connection",
   "rename",
   "set-connection-rate",
   "turn-edge",

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { callRates } from "#tests/support/call-rates.ts";
 import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { previewQuickAdd } from "./quick-add-preview.ts";
 
@@ -19,12 +20,12 @@ test("warns at an unrecognized quantity", () => {
   expect(preview(text)?.plan.warnings.map(({ at }) => text.slice(at.from, at.to))).toEqual(["5Gbps"]);
 });
 
-test("adds a typed connection to the selected journey if its route lists the caller", () => {
+test("adds a typed connection to every route that lists its caller", () => {
   const { design } = applyTextSyntax(
     "journey J: reads 9/s { app -> api -> x }; journey K: reads 1/s { app -> api -> x }",
   );
-  const after = previewQuickAdd("api -> y: 10%", design, new Set(), undefined, undefined, "j")?.after;
-  expect(after && routesOf(after)).toMatchObject({ "J at api": "x, y calls=0.1", "K at api": "x" });
+  const { after = design } = previewQuickAdd("api -> y: 10%", design, new Set(), undefined) ?? {};
+  expect(callRates(after)["api-to-y"]).toBe(1);
 });
 
 test("sets the route of an existing journey from a block with no rate", () => {

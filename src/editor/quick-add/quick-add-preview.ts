@@ -2,7 +2,6 @@ import { kindDirectory, kindTitle } from "#library/catalog.ts";
 import { diagramOf, withDiagramLayout } from "#src/analysis/appearance/views/view-diagram.ts";
 import { withMembers } from "#src/analysis/appearance/views/view-members.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
-import { joiningJourney } from "#src/analysis/editing/journeys/toggle-connection.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -25,22 +24,20 @@ export interface QuickAddPreview {
   readonly after: Design;
 }
 
-/** Returns null if the text is blank. New connections join the journey with `journeyId`. */
+/** Returns null if the text is blank. */
 export function previewQuickAdd(
   text: string,
   diagram: Design,
   selected: ReadonlySet<string>,
   area: PlacementArea | undefined,
   parse: typeof parseTextSyntax = parseTextSyntax,
-  journeyId: string | null = null,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
   const parsed = parse(text, diagram);
   const { base, plan: ownPlan } = planInView(parsed, { ...area, design: diagram, selected });
   const proposals = (parsed.proposals ?? []).map(({ name }) => `Proposal “${name}”`);
   const plan = { ...ownPlan, summary: joinNonEmpty([...proposals, ownPlan.summary], ". ") };
-  const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
-  const result = command(base, { records: plan.drawn, kinds: kindDirectory });
+  const result = upsertRecords(base, { records: plan.drawn, kinds: kindDirectory });
   if (!result.ok || plan.isEmpty) return { parsed, base, plan, after: base };
   const after = finishEdit(base, result.value);
   const guesses = describeGuesses(base, after);

@@ -13,14 +13,11 @@ import { kindDirectory } from "#library/catalog.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { joinNonEmpty, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import { inSelectedJourney } from "#src/editor/shared/journeys/in-selected-journey.ts";
-import { offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { typingEndsSlice } from "#src/editor/shared/refit-diagram.ts";
 import type { Completion } from "#src/editor/shared/text-syntax/complete-at.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
 import {
   useAction,
   useDiagram,
@@ -76,11 +73,10 @@ function QuickAddInput() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
   const area = useMemo(() => uiStore(session).get(placementAreaSlice)?.(), [session, isOpen, design]);
   const parse = useTextParser(draft);
-  const journeyId = useUi(selectedJourneySlice) ?? design.shown?.view.journey ?? null;
   const preview = useMemo(() => {
     const start = selected.size > 0 ? selected : lastAdded.current;
-    return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse, journeyId) : null;
-  }, [isOpen, draft, design, selected, area, parse, journeyId]);
+    return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse) : null;
+  }, [isOpen, draft, design, selected, area, parse]);
   const [aids, setAids] = useState<typeof import("./typing-aids.tsx")>();
   useEffect(() => {
     if (isOpen) void import("./typing-aids.tsx").then(setAids);
@@ -130,11 +126,9 @@ function QuickAddInput() {
     if (error !== null) session.notify("problem", formatTextError(error));
     const { proposals } = preview.parsed;
     if ((isEmpty && proposals === undefined) || error !== null) return;
-    const before = session.getDesign();
-    const command = inSelectedJourney(session, upsertWithWording(withoutProposalBlocks(draft)), true);
+    const command = upsertWithWording(withoutProposalBlocks(draft));
     const args = { records: drawn, kinds: kindDirectory };
     if (!isEmpty && !session.runOrNotify(undoLabel, () => command(preview.base, args), null)) return;
-    offerToUseNewEdge(session, before);
     const last = mentions.at(-1)?.node;
     lastAdded.current = new Set(last === undefined ? [] : [last]);
     history.add(text);

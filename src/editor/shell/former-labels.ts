@@ -15,6 +15,7 @@ export const formerLabels: readonly { readonly id: string; readonly synonyms: re
   { id: "next-part", synonyms: ["Add what comes next"] },
   { id: "change-kind", synonyms: ["Change what the part is"] },
   { id: "highlight-none", synonyms: ["Take the highlight away"] },
+  { id: "set-connection-rate", synonyms: ["Include in selected journey"] },
   { id: "turn-edge", synonyms: ["Turn the arrow round"] },
   { id: "drawn-only", synonyms: ["Only shown"] },
   { id: "join-call", synonyms: ["Make the call at once with the one before it"] },

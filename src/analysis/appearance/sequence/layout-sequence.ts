@@ -33,13 +33,13 @@ const covers = ({ start, end }: Span, index: number): boolean => start <= index 
 /** Lays out a sequence diagram for the editor, images, and reports. */
 export function layoutSequence(design: Design, sequence: JourneySequence, options: SequenceOptions): SequenceLayout {
   const list = listRows(design, sequence, options);
-  const { isEditable = false, range = { start: 0, end: list.rows.length } } = options;
+  const { isInteractive = false, range = { start: 0, end: list.rows.length } } = options;
   const shown = list.rows.slice(range.start, range.end);
   const hasColumn = options.showMetrics && shown.length > 0 && sequence.meanMs !== null;
   const times = options.showMetrics ? rowLatencies(list.rows, sequence.meanMs) : noLatencies;
   const columnWidth = hasColumn ? latencyWidth(options) : 0;
   const numberWidth = maxOf(shown, ({ number }) => textWidth(number, sequenceFonts.title.size, 600) + 12, 24);
-  const numberX = (isEditable ? 22 : margin) + numberWidth / 2;
+  const numberX = margin + numberWidth / 2;
   const left = numberX + numberWidth / 2 + 4;
 
   const syncCount = list.rows.filter((row) => !row.isAfterResponse).length;
@@ -63,12 +63,10 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const right = maxOf(participants, ({ box }) => rightOf(box), available ?? minDiagramWidth);
   const xOf = (nodeIds: readonly string[]): number => byKey.get(nodeIds.join())?.x ?? Number.NaN;
 
-  const stack = createRowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
+  const stack = createRowStack(design, list, times, { left, right, xOf, isInteractive, range }, headerHeight + 6);
   stack.addRows(range.start, Math.min(range.end, syncCount));
-  const handler = (usual.length === 1 && request?.to) || [sequence.source];
-  const addCall = isEditable ? { x: xOf(handler), y: stack.advance(32) + 17, callerId: handler[0] ?? "" } : null;
   const response = request === undefined ? null : placeResponse(xOf(request.to), xOf(request.from), stack.advance(38));
-  const afterGap = stack.rows.size === 0 && addCall === null ? -6 : 6;
+  const afterGap = stack.rows.size === 0 ? -6 : 6;
   const afterY = shown.some((row) => row.isAfterResponse) ? stack.advance(28 + afterGap) + afterGap : null;
   stack.addRows(Math.max(range.start, syncCount), range.end);
   const bottom = stack.advance(8) + 8;
@@ -103,12 +101,11 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
     headerHeight,
     numberX,
     latencyX,
-    isEditable,
+    isInteractive,
     participants,
     rows: [...stack.rows.values()].map((row) => ({ ...row, box: { ...row.box, width } })),
     frames: stack.frames.toReversed(),
     activations,
-    addCall,
     response,
     total: hasColumn ? times.total : null,
     after:
@@ -167,7 +164,7 @@ interface Columns {
   readonly left: number;
   readonly right: number;
   readonly xOf: (nodeIds: readonly string[]) => number;
-  readonly isEditable: boolean;
+  readonly isInteractive: boolean;
   readonly range: Span;
 }
 
@@ -223,15 +220,15 @@ function createRowStack(design: Design, list: RowList, times: RowLatencies, colu
   }
 
   function addRow(row: RowContent, index: number, frames: readonly FrameContent[]): void {
-    const { left, right, xOf, isEditable } = columns;
-    const { step, hops, parentKey, number, label, isAfterResponse } = row;
+    const { left, right, xOf, isInteractive } = columns;
+    const { step, hops, number, label, isAfterResponse } = row;
     const active = list.activations.filter((span) => covers(span, index));
     const activeXs = active.map(({ start }) => xOf(list.rows[start]?.to ?? []));
     const sides = { left: left + 6 * frames.length, right: right + 6 - 6 * frames.length };
     const placed = placeRow(
       row,
       { ...sides, top: nextY, fromX: xOf(row.from), toX: xOf(row.to), activeXs },
-      isEditable,
+      isInteractive,
     );
     const height = maxOf(placed.chips, ({ box }) => bottomOf(box) + 2, placed.arrow.y + 11) - nextY;
     const latency = times.latencies[index] ?? null;
@@ -239,10 +236,8 @@ function createRowStack(design: Design, list: RowList, times: RowLatencies, colu
     rows.set(index, {
       ...placed,
       key: step.key,
-      parentKey,
       number,
       call: step.call,
-      copies: step.copies,
       hops: hops.map(({ call }) => call),
       label,
       spokenText: describeRow(design, row, context, latency),

@@ -39,7 +39,7 @@ const inset = 10;
 export function placeRow(
   row: RowContent,
   { top, fromX, toX, left, right, activeXs }: RowSpace,
-  isEditable: boolean,
+  isInteractive: boolean,
 ): Pick<SequenceRow, "labelBlock" | "arrow" | "chips"> {
   const [low, high] = [Math.min(fromX, toX), Math.max(fromX, toX)];
   const label = textBlock(row.label, sequenceFonts.label, low + inset, top + 6, clamp(right - low - inset, 120, 360));
@@ -57,7 +57,7 @@ export function placeRow(
     if (contents.length === 0) return [];
     const sized = contents.map((chip) => {
       const text = truncateToWidth(chip.text, sequenceFonts.chip, maxChipWidth);
-      const iconWidth = isEditable && chip.toggle !== undefined ? 12 : 0;
+      const iconWidth = isInteractive && chip.toggle !== undefined ? 12 : 0;
       return { chip: { ...chip, text }, width: textWidth(text, sequenceFonts.chip.size) + 13 + iconWidth };
     });
     const total = sumBy(sized, ({ width }) => width + chipGap) - chipGap;

@@ -28,7 +28,7 @@ export function conditionChips(
   journeyId: string,
   hops: readonly Step[],
 
-  { isEditable }: SequenceOptions,
+  { isInteractive }: SequenceOptions,
 ): readonly ChipContent[] {
   const [step] = hops;
   if (step === undefined) return [];
@@ -44,7 +44,7 @@ export function conditionChips(
     ],
     ", ",
   );
-  const notes = isEditable && isAssumedWrite(design, journeyId, hops) ? [{ text: "assumed write" }] : [];
+  const notes = isInteractive && isAssumedWrite(design, journeyId, hops) ? [{ text: "assumed write" }] : [];
   return text === "" ? notes : [...notes, { text }];
 }
 

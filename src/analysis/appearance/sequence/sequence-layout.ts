@@ -18,8 +18,8 @@ export interface SequenceOptions {
   readonly visibleKey?: string | undefined;
   /** Ends the note below the diagram. */
   readonly footnote?: string;
-  /** Marks assumed writes and expandable chips, and leaves space for `addCall`. */
-  readonly isEditable?: boolean;
+  /** Marks assumed writes and expandable chips. */
+  readonly isInteractive?: boolean;
   /** Lays out only these rows and their participants. `end` is exclusive. */
   readonly range?: { readonly start: number; readonly end: number };
 }
@@ -59,14 +59,10 @@ export interface RowLatency {
 export interface SequenceRow {
   /** The connections from the source to the call, so it's the same after a reorder. */
   readonly key: string;
-  /** The key of the row that calls this row's caller. Null if the source makes the call. */
-  readonly parentKey: string | null;
   /** Such as "4", or "1–3" if the row passes through two components. */
   readonly number: string;
   /** The call that starts the arrow. Its `edge` is empty in row 0, which is the source's own time. */
   readonly call: SequenceCall;
-  /** `call`, and the same call from or to each identical copy. */
-  readonly copies: readonly SequenceCall[];
   /** `call`, and the calls of the components that it passes through. The last one ends the arrow. */
   readonly hops: readonly SequenceCall[];
   readonly label: string;
@@ -103,13 +99,11 @@ export interface SequenceLayout {
   readonly numberX: number;
   /** The left side of the latency column. It equals `width` if metrics are hidden. */
   readonly latencyX: number;
-  readonly isEditable: boolean;
+  readonly isInteractive: boolean;
   readonly participants: readonly Participant[];
   readonly rows: readonly SequenceRow[];
   readonly frames: readonly SequenceFrame[];
   readonly activations: readonly { readonly participant: Participant; readonly box: Box }[];
-  /** The center of an "Add call" button, on the lifeline of the component that handles the request. */
-  readonly addCall: { readonly x: number; readonly y: number; readonly callerId: string } | null;
   readonly response: { readonly arrow: SequenceArrow; readonly labelBlock: TextBlock } | null;
   /** The sum of the rows in milliseconds, such as "540.2". Null if it's hidden or unbounded. */
   readonly total: string | null;

@@ -50,5 +50,5 @@ export function keepConditions(
   );
   const lost = findLost(named);
   if (lost === undefined) return named;
-  return `${nodeName(design, lost.edge.target)} is called only on a ${lost.condition} of ${nodeName(design, lost.of ?? "")}, so it must follow that lookup. To change this, set the call to Always in Options.`;
+  return `${nodeName(design, lost.edge.target)} is called only on a ${lost.condition} of ${nodeName(design, lost.of ?? "")}, so it must follow that lookup. To change this, mark the call “always” in the journey's block.`;
 }

@@ -87,7 +87,7 @@ function usesPaths(design: Design, journeyId: string): boolean {
 }
 
 /** Returns a call's connection, and those over which routers and proxies pass it on. */
-export function hopsOf(design: Design, journeyId: string, call: RouteCall): readonly ResolvedEdge[] {
+function hopsOf(design: Design, journeyId: string, call: RouteCall): readonly ResolvedEdge[] {
   const edgesOf = (id: string, calls: Calls): readonly ResolvedEdge[] =>
     routableEdges(design, id).filter(({ edge }) => calls.some((each) => each.edge === edge.id));
   const next = ({ edge: { target: id } }: ResolvedEdge): readonly ResolvedEdge[] =>

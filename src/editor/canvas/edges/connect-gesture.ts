@@ -9,8 +9,6 @@ import type { Side } from "#src/core/design/style/style.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
-import { inSelectedJourney } from "#src/editor/shared/journeys/in-selected-journey.ts";
-import { offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
@@ -136,15 +134,13 @@ export function connect(
   const isRepeat = callsFrom(design, from).some(({ target }) => target === to);
   const added = { ...newEdge(design, from, to), ...(isRepeat && { drawnOnly: true }) };
   const label = `Connect ${nameOf(design, from)} to ${nameOf(design, to)}`;
-  if (!session.runOrNotify(label, inSelectedJourney(session, connectNodes), { edge: added, kinds: kindDirectory }))
-    return;
+  if (!session.runOrNotify(label, connectNodes, { edge: added, kinds: kindDirectory })) return;
   session.select([], withMergedEdges(session, [added.id]));
   notifyIfDrawnOnly(
     session,
     added.id,
     isRepeat ? `${nameOf(design, from)} already calls ${nameOf(design, to)}.` : null,
   );
-  offerToUseNewEdge(session, design);
 }
 
 /** If an edge can't be a call, notifies the user that it's display-only, and why. */

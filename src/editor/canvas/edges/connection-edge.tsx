@@ -30,7 +30,6 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
-import { JourneyHitArea } from "../journey/journey-hit-area.tsx";
 import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../react-flow-nodes.ts";
 import { edgeReport, nodeReport } from "../report-by-id.ts";
 import { describeEdgeForScreenReader } from "../text/screen-reader-text.ts";
@@ -138,10 +137,9 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
     () => lineAppearance(withChangeColor(record, changeType), route.style, state),
     [record, changeType, route.style, state],
   );
-  const isToggle = isOnJourney !== undefined && !selected && !facts.isReadOnly;
   const offersRate = hasMetrics && !hasPill && !facts.isReadOnly;
   const { isHovered, hasMoved, hover } = useEdgeHover(offersRate);
-  const hasHandles = !isFar && !isToggle && !facts.isReadOnly && (selected || text + step !== "");
+  const hasHandles = !isFar && !facts.isReadOnly && (selected || text + step !== "");
   const hasHalo = !isFar || selected;
   const path = hasHalo ? roundedPath(points) : "";
   return (
@@ -172,11 +170,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           line={line}
           isLive={liveState !== null}
         />
-        {isFar ? null : isToggle ? (
-          <JourneyHitArea edgeId={id} path={path} className={styles["hit"]} />
-        ) : (
-          <path className={styles["hit"]} d={path} />
-        )}
+        {isFar ? null : <path className={styles["hit"]} d={path} />}
         {hasHandles ? <EdgeHandles record={record} route={route} selected={facts.isSoleSelection} /> : null}
         {step === "" ? null : (
           <StepDisc edge={record} route={route} step={step} isDimmed={isDimmed} isSelected={selected}>
@@ -191,8 +185,8 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           edge={record}
           text={text}
           route={route}
-          isExpanded={selected || isCut || (isHovered && (!isToggle || offersRate))}
-          hover={offersRate && (hasMoved || isToggle) ? hover : undefined}
+          isExpanded={selected || isCut || isHovered}
+          hover={offersRate && hasMoved ? hover : undefined}
           edges={hasMetrics && !isCut ? [record] : []}
           isSelected={selected}
           isAlert={state === "over" || isCut}

@@ -29,8 +29,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import styles from "../canvas-bars.module.css";
-import { getSelectedEdge, useCanvas } from "../canvas-context.ts";
-import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
+import { useCanvas } from "../canvas-context.ts";
 
 const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
 
@@ -66,7 +65,6 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
           <Total journeyId={journeyId} path={path} />
         </p>
       )}
-      {isSequenceOpen ? null : <ToggleButton />}
       {isSequenceOpen ? null : <CopyStepsButton />}
       {isSequenceOpen || isShown ? null : <ActionLabel id={`new-view-journey ${journeyId}`}>Open view</ActionLabel>}
       <Tooltip content="Deselect journey" shortcut={isSequenceOpen ? undefined : "Escape"}>
@@ -141,21 +139,5 @@ function CopyStepsButton() {
   const action = useAction("copy-step-numbers")?.action;
   return useIsReadOnly() ? null : (
     <IconButton label="Copy step numbers" size="small" icon={<ListOrdered size={15} />} onClick={action?.run} />
-  );
-}
-
-/** Toggles the selected connection. It's the way to edit a path by touch, where a tap only selects. */
-function ToggleButton() {
-  const session = useSessionCommands();
-  const edgeId = useSession((state) => getSelectedEdge(state)?.id);
-  const action = edgeId === undefined ? null : (findJourneyToggle(session, edgeId)?.plan.action ?? null);
-  if (edgeId === undefined || action === null) return null;
-  const label = action === "add" ? "Add to journey" : "Remove from journey";
-  return (
-    <Tooltip content={action === "add" ? "Add the selected connection" : "Remove the selected connection"} shortcut="J">
-      <button type="button" className={styles["toggle"]} onClick={() => toggleConnection(session, edgeId)}>
-        {label}
-      </button>
-    </Tooltip>
   );
 }

@@ -9,12 +9,10 @@ import { applyRate, rateFormOf } from "#src/editor/shared/journeys/edit-rate.ts"
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { journeyRatesOf } from "#src/editor/shared/journeys/journey-rates.ts";
-import { selectedRowOf, useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
+import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { startTracing, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
-import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
-import { expectText } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { useEdgeHover } from "../edges/use-edge-hover.ts";
 import { describeTrace, finishTracing, previewOf, withStep } from "../trace/trace-steps.ts";
@@ -24,15 +22,8 @@ cart service -> cart db
 order service -> orders db, payment service
 payment service -> stripe`);
 
-/** Prints the index of the call that the selected row's router makes. */
-function RouterCallIndex() {
-  const [first] = useJourneySequence(useSelectedRow() ?? "")?.items ?? [];
-  const [call] = first?.type === "call" ? first.items : [];
-  return <output data-testid="index">{call?.type === "call" && call.latency && call.callIndex}</output>;
-}
-
 async function selectOrders() {
-  const editor = await renderEditor(shop, { children: <RouterCallIndex /> });
+  const editor = await renderEditor(shop);
   const { session, node } = editor;
   onTestFinished(syncJourneyHighlight(session));
   const rowId = [...splitByService(shop).journeys.keys()].find((id) => /^Order.*writes/.test(journeyName(shop, id)));
@@ -98,8 +89,6 @@ test("without a journey, a hovered rate becomes a button once the pointer moves,
 
 test("tracing a row makes it a journey in one undo step, and the selection follows", async () => {
   const { session, node, rowId } = await selectOrders();
-  // The gateway lists only this service once the row is a journey.
-  await expectText(screen.getByTestId("index"), "0");
   act(() => startTracing(session));
   const start = required(uiStore(session).get(traceSlice), "a trace");
   const clicks = ["Order service", "Payment service", "Stripe", "Order service", "Cart DB"];

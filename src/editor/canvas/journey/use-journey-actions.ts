@@ -4,7 +4,7 @@ import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isViewUnsaved } from "#src/editor/session/view-state.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { canHighlightJourney } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
@@ -13,9 +13,7 @@ import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
-import { getSelectedEdge } from "../canvas-context.ts";
 import { findShownJourney, stepActions } from "./step-actions.ts";
-import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
 export function useJourneyActions(session: Session): void {
   useRegisteredActions(useMemo(() => [...journeyActions(session), ...stepActions(session)], [session]));
@@ -23,7 +21,6 @@ export function useJourneyActions(session: Session): void {
 
 function journeyActions(session: Session): readonly Action[] {
   const ui = uiStore(session);
-  const selectedEdgeId = (): string => getSelectedEdge(session.getState())?.id ?? "";
   const isSequenceOpen = (): boolean => ui.get(isSequenceOpenSlice);
   return [
     {
@@ -86,23 +83,6 @@ function journeyActions(session: Session): readonly Action[] {
         return requireEditable(state) ?? (state.design.journeys.size === 0 ? "Set a request rate first." : null);
       },
       run: () => startTracing(session),
-    },
-    {
-      id: "toggle-journey-connection",
-      name: "Include in selected journey",
-      group: "edit",
-      shortcuts: ["J"],
-      keywords: ["add", "remove", "connection", "path", "route"],
-      isIrreversible: true,
-      disabledReason: (state) => {
-        if (state.saveState.state === "read-only") return "This design is read-only.";
-        const edge = getSelectedEdge(state);
-        if (edge === null) return "Select one connection first.";
-        const plan = findJourneyToggle(session, edge.id)?.plan;
-        return plan === undefined ? "Select a journey first." : plan.action === null ? plan.reason : null;
-      },
-      isOn: () => ui.get(journeyHighlightSlice)?.path?.edgeIds.has(selectedEdgeId()) === true,
-      run: () => toggleConnection(session, selectedEdgeId()),
     },
   ];
 }

@@ -34,7 +34,7 @@ function getSiblingCalls(
 function requireSharedOrder(current: SessionState): string | null {
   const isRouted = isCallerListed(current.design, getSelectedEdge(current)?.source ?? "");
   return isRouted && getSiblingCalls(current) === null
-    ? "Routes set the order of these calls. Use the Sequence view."
+    ? "Routes set the order of these calls. Change it in each journey's block, in the text pane."
     : null;
 }
 
@@ -61,7 +61,10 @@ export function edgeActions(tools: CanvasTools): readonly Action[] {
       id: "set-connection-rate",
       name: "Change connection rate",
       group: "edit",
+      shortcuts: ["J"],
       keywords: ["amount", "call rate", "calls per request", "percentage", "share", "traffic", "weight"],
+      // The field would take the rest of a label that starts with this letter.
+      isIrreversible: true,
       disabledReason: (current) => {
         if (current.redaction !== null) return metricsHiddenMessage;
         const isDrawnOnly = getSelectedEdge(current)?.drawnOnly === true;

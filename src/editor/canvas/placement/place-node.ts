@@ -18,8 +18,6 @@ import {
   initialNodeSize,
   pendingComponent,
 } from "#src/editor/shared/components/node-creation.ts";
-import { inSelectedJourney } from "#src/editor/shared/journeys/in-selected-journey.ts";
-import { offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -122,9 +120,7 @@ export function placeConnectedNode(
   if (node === null) return;
   const design = session.getDiagram();
   const label = `Add ${recordName(node)} after ${nameOf(design, from)}`;
-  const command = inSelectedJourney(session, numberingOriginals(addConnectedNode));
-  if (!session.runOrNotify(label, command, { node, source: from })) return;
-  offerToUseNewEdge(session, design);
+  if (!session.runOrNotify(label, numberingOriginals(addConnectedNode), { node, source: from })) return;
   session.select([node.id], []);
   const box = boundsOfItems(tools, [node.id]);
   if (box !== null && typeof placement === "string") revealWithDiagram(tools, box, true);

@@ -1,31 +1,22 @@
-import { GripVertical, Plus } from "lucide-react";
 import { type ReactElement, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import type { SequenceLayout, SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { bottomOf, rightOf } from "#src/core/design/geometry/box.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { findById } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
-import { useIsReadOnly, useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useRegisteredActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { listen } from "#src/editor/widgets/listen.ts";
-import { MenuAtPoint } from "#src/editor/widgets/menu.tsx";
-import { Popover } from "#src/editor/widgets/popover.tsx";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { clientPoint } from "../focus.ts";
-import { CallOptions, CallPicker, LabelInput } from "./call-editors.tsx";
-import { siblingsOf } from "./row-commands.ts";
 import styles from "./sequence.module.css";
-import { addCallFrom, runOrExplain, sequenceActions } from "./sequence-actions.ts";
-import { boxStyle, ChipButton, DraggedRow, ParticipantButtons } from "./sequence-overlays.tsx";
+import { runOrExplain, sequenceActions } from "./sequence-actions.ts";
+import { ChipButton, ParticipantButtons } from "./sequence-overlays.tsx";
 import { SequenceToolbar } from "./sequence-toolbar.tsx";
-import { useRowDrag } from "./use-row-drag.ts";
-import { type SequenceEditor, targetOf, useSequenceEditor } from "./use-sequence-editor.ts";
 import { useSequenceImages } from "./use-sequence-images.ts";
 
 interface SequenceSheetProps {
+  readonly design: Design;
   readonly journeyId: string;
   readonly layout: SequenceLayout;
   readonly zoom: number;
@@ -35,13 +26,9 @@ interface SequenceSheetProps {
   readonly setExpanded: (keys: ReadonlySet<string>) => void;
 }
 
-const menuIds = [
-  ...["call-add", "call-add-nested", "-", "call-label", "call-parallel", "call-options"],
-  ...["call-up", "call-down", "call-remove", "-", "call-connection", "call-component", "call-reset"],
-];
-
 /** The images of a sequence, with transparent controls on top. */
 export function SequenceSheet({
+  design,
   journeyId,
   layout,
   zoom,
@@ -50,57 +37,31 @@ export function SequenceSheet({
   expanded,
   setExpanded,
 }: SequenceSheetProps): ReactElement {
-  const editor = useSequenceEditor(journeyId, layout);
-  const { session, design, selected, popup, select, setPopup } = editor;
-  const { rows, width, height, headerHeight, latencyX, addCall } = layout;
-  const isReadOnly = useIsReadOnly();
+  const session = useSessionCommands();
+  const { rows, width, height, headerHeight, latencyX } = layout;
   const isComputing = useComputing();
   const images = useSequenceImages(design, layout);
-  const [drag, startDrag] = useRowDrag(editor, scroller, zoom);
-  const actions = sequenceActions(editor, isReadOnly);
+  const selection = useRowSelection(rows);
+  const { selected, select } = selection;
+  const actions = sequenceActions(session, journeyId, selected);
   useRegisteredActions(actions);
-  useSequenceKeys(editor, actions, scroller);
-  useRowFocus(editor, scroller, zoom);
+  useSequenceKeys(rows, selection, actions, scroller);
+  useRowFocus(layout, selected, scroller, zoom);
   const toggle = (key: string): void =>
     setExpanded(new Set(expanded.has(key) ? [...expanded].filter((each) => each !== key) : [...expanded, key]));
-  const unfoldCallsOf = (ids: readonly string[]): void =>
-    setExpanded(
-      new Set([...expanded, ...rows.flatMap((row) => (ids.includes(targetOf(row)) ? `calls ${row.key}` : []))]),
-    );
 
-  const renderRow = (row: SequenceRow): ReactElement => {
-    const canMove = !isReadOnly && row.call.callIndex !== null && siblingsOf(rows, row).length > 1;
-    return (
-      <div
-        key={row.key}
-        role="option"
-        className={styles["row"]}
-        style={{ top: row.box.y, height: row.box.height }}
-        aria-label={row.spokenText}
-        aria-selected={row === selected}
-        tabIndex={row === selected ? 0 : -1}
-        data-dragged={row.key === drag?.row.key || undefined}
-        onFocus={() => row === selected || select(row)}
-        onDoubleClick={() => findById(actions, "call-label")?.run()}
-        onPointerDown={(event) => {
-          // A finger scrolls, except on the grip.
-          const isGrab = event.pointerType === "mouse" || event.target !== event.currentTarget;
-          if (canMove && isGrab && event.button === 0 && !event.ctrlKey && popup === null) startDrag(event, row);
-        }}
-        onContextMenu={(event) => {
-          event.preventDefault();
-          select(row);
-          setPopup({ type: "menu", key: row.key, point: clientPoint(event) });
-        }}
-      >
-        {canMove && (
-          <span className={styles["grip"]}>
-            <GripVertical size={14} />
-          </span>
-        )}
-      </div>
-    );
-  };
+  const renderRow = (row: SequenceRow): ReactElement => (
+    <div
+      key={row.key}
+      role="option"
+      className={styles["row"]}
+      style={{ top: row.box.y, height: row.box.height }}
+      aria-label={row.spokenText}
+      aria-selected={row === selected}
+      tabIndex={row === selected ? 0 : -1}
+      onFocus={() => row === selected || select(row)}
+    />
+  );
 
   return (
     <>
@@ -116,7 +77,7 @@ export function SequenceSheet({
         >
           <div className={styles["header"]} style={{ height: headerHeight }}>
             {images.header && <img alt="" {...images.header} />}
-            <ParticipantButtons editor={editor} />
+            <ParticipantButtons participants={layout.participants} />
             {images.latencyHeader && (
               <div className={styles["latency"]}>
                 <img alt="" {...images.latencyHeader} />
@@ -150,59 +111,9 @@ export function SequenceSheet({
               />
             )),
           )}
-          {addCall === null || isReadOnly ? null : (
-            <button
-              type="button"
-              className={styles["add"]}
-              style={{ left: addCall.x, top: addCall.y }}
-              aria-label={`Add call at the end of ${nodeName(design, addCall.callerId)}`}
-              onClick={() => addCallFrom(editor, addCall.callerId)}
-            >
-              <Plus /> <span>Add call</span>
-            </button>
-          )}
-          {selected && popup?.type === "label" && <LabelInput editor={editor} row={selected} />}
-          {selected && popup?.type === "options" && (
-            <Popover
-              label="Call options"
-              open
-              onOpenChange={() => setPopup(null)}
-              anchor={
-                <span
-                  className={styles["anchor"]}
-                  style={boxStyle({ ...selected.box, x: selected.labelBlock.box.x, width: 1 })}
-                />
-              }
-            >
-              <CallOptions editor={editor} row={selected} />
-            </Popover>
-          )}
-          {drag && <DraggedRow editor={editor} images={images} {...drag} />}
         </div>
       </div>
-      {isReadOnly ? null : <SequenceToolbar editor={editor} actions={actions} />}
-      {popup?.type === "menu" && (
-        <MenuAtPoint
-          point={popup.point}
-          label="Call actions"
-          items={actionEntries(
-            menuIds.filter((id) => !isReadOnly || id !== "-"),
-            actions,
-            session.getState(),
-            () => true,
-          )}
-          // An entry can open another popup before the menu closes.
-          onClose={() => setPopup((current) => (current === popup ? null : current))}
-        />
-      )}
-      {popup?.type === "add" && (
-        <CallPicker
-          editor={editor}
-          callerIds={popup.callerIds}
-          after={popup.key === undefined ? undefined : selected}
-          onAdd={() => unfoldCallsOf(popup.callerIds)}
-        />
-      )}
+      <SequenceToolbar />
       <VisuallyHidden>
         {layout.note?.lines.join(" ")}
         {layout.total !== null && <TotalStatus total={layout.total} />}
@@ -235,15 +146,31 @@ function TotalStatus({ total }: { readonly total: string }): ReactElement {
 const selectedRowIn = (scroller: HTMLElement | null): HTMLElement | null | undefined =>
   scroller?.querySelector("[aria-selected=true]");
 
-function useSequenceKeys(editor: SequenceEditor, actions: readonly Action[], scroller: HTMLElement | null): void {
+interface RowSelection {
+  /** Undefined only if the journey makes no calls. */
+  readonly selected: SequenceRow | undefined;
+  select(row: SequenceRow): void;
+}
+
+function useRowSelection(rows: readonly SequenceRow[]): RowSelection {
+  // A removed row's key stays selected, so that undo returns to it. Until then, the row at its index is active.
+  const [selection, setSelection] = useState({ key: "", index: 0 });
+  return {
+    selected: rows.find(({ key }) => key === selection.key) ?? rows[selection.index] ?? rows.at(-1),
+    select: (row) => setSelection({ key: row.key, index: rows.indexOf(row) }),
+  };
+}
+
+function useSequenceKeys(
+  rows: readonly SequenceRow[],
+  { selected, select }: RowSelection,
+  actions: readonly Action[],
+  scroller: HTMLElement | null,
+): void {
+  const session = useSessionCommands();
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    const {
-      layout: { rows },
-      selected,
-      popup,
-    } = editor;
     const { target, key } = event;
-    if (event.defaultPrevented || isComposing(event) || popup !== null || !(target instanceof Element)) return;
+    if (event.defaultPrevented || isComposing(event) || !(target instanceof Element)) return;
     const isInside = target === document.body || scroller?.parentElement?.contains(target) === true;
     if (!isInside || (key === "Enter" && target.matches("button"))) return;
     const action = actions.find(({ browserShortcuts = [] }) => matchShortcut(event, browserShortcuts) !== null);
@@ -253,15 +180,16 @@ function useSequenceKeys(editor: SequenceEditor, actions: readonly Action[], scr
     if (action === undefined && next === undefined) return;
     event.preventDefault();
     selectedRowIn(scroller)?.focus({ preventScroll: true });
-    if (action !== undefined) runOrExplain(editor, action);
-    else if (next !== undefined) editor.select(next);
+    if (action !== undefined) runOrExplain(session, action);
+    else if (next !== undefined) select(next);
   });
   useLayoutEffect(() => listen(document, "keydown", (event) => onKeyDown(event)), []);
 }
 
-/** Moves the focus with the selection, and returns it there if an edit or a closing popup drops it. */
+/** Moves the focus with the selection, and returns it there if an edit drops it. */
 function useRowFocus(
-  { selected, popup, design, layout }: SequenceEditor,
+  layout: SequenceLayout,
+  selected: SequenceRow | undefined,
   scroller: HTMLElement | null,
   zoom: number,
 ): void {
@@ -269,15 +197,17 @@ function useRowFocus(
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes can remove the focused element.
   useLayoutEffect(() => {
     const row = selectedRowIn(scroller);
-    if (!row || popup !== null) return;
+    if (!row) return;
     const focused = document.activeElement ?? document.body;
     // The arrow keys must still work in the Diagram and Sequence switch, and in a menu opened while this view loaded.
     const isFree =
       isOpening.current &&
-      !focused.closest("input:focus-visible, textarea, [role=menu], [data-state=open][aria-haspopup]");
+      !focused.closest(
+        "input:focus-visible, textarea, [data-text-editor], [role=menu], [data-state=open][aria-haspopup]",
+      );
     isOpening.current = false;
     if (isFree || focused === document.body || row.parentElement?.contains(focused)) row.focus({ preventScroll: true });
-  }, [scroller, selected?.key, popup, design]);
+  }, [scroller, selected?.key, layout]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection or position scrolls.
   useLayoutEffect(() => {
     const row = selectedRowIn(scroller);

@@ -1,7 +1,7 @@
 import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
 import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
-import { asJourney } from "#src/analysis/editing/journeys/as-journey.ts";
 import { journeyIdAfter } from "#src/analysis/editing/rates/row-to-journey.ts";
+import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
@@ -18,7 +18,7 @@ import { SequenceSheet } from "./sequence-sheet.tsx";
 /** A wide sequence shrinks to fit, down to this scale. A wider one would be hard to read, so it scrolls. */
 const minZoom = 0.8;
 
-/** Shows the selected journey as an editable sequence diagram, in place of the diagram. */
+/** Shows the selected journey as a sequence diagram, in place of the diagram. */
 export function SequenceView(): ReactElement | null {
   const journeyId = useSelectedRow();
   // The selected call and the focus stay when an edit makes a row a journey.
@@ -28,7 +28,7 @@ export function SequenceView(): ReactElement | null {
 
 function JourneySequenceView({ journeyId }: { readonly journeyId: string }): ReactElement {
   const stored = useDesign();
-  const { design } = asJourney(stored, journeyId);
+  const design = designWithRow(stored, journeyId);
   const problem = useSession(({ analysisProblems }) => analysisProblems[0]?.message);
   // The latencies describe the analysis, which a simulation's failures would contradict.
   const isSimulating = useIsSimulating();
@@ -49,7 +49,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
     return () => observer.disconnect();
   }, [scroller]);
   const layout = useMemo(
-    () => sequence && layoutSequence(design, sequence, { width, showMetrics, nodes, expanded, isEditable: true }),
+    () => sequence && layoutSequence(design, sequence, { width, showMetrics, nodes, expanded, isInteractive: true }),
     [design, sequence, width, showMetrics, nodes, expanded],
   );
   const fit = layout === null ? 1 : width / layout.width;
@@ -61,7 +61,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
           {problem} To see the sequence, undo your last change or fix the error in the diagram.
         </EmptyState>
       ) : (
-        <SequenceSheet {...{ journeyId, layout, zoom, scroller, setScroller, expanded, setExpanded }} />
+        <SequenceSheet {...{ design, journeyId, layout, zoom, scroller, setScroller, expanded, setExpanded }} />
       )}
     </section>
   );

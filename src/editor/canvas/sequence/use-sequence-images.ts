@@ -16,7 +16,7 @@ interface PaneImage {
   readonly height: number;
 }
 
-export type SequenceImages = Readonly<Record<keyof Parts, PaneImage | undefined>>;
+type SequenceImages = Readonly<Record<keyof Parts, PaneImage | undefined>>;
 
 const embedFont = createFontEmbedder();
 

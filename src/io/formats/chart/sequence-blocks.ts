@@ -45,8 +45,7 @@ export function readBlock({ keyword, branches }: Block): readonly BranchMeaning[
     if (callers.size === 0) return { runs: 0 };
     const isFailure =
       keyword === "critical" ? index > 0 : failure.test(label) && !/\b(?:no|not|without)\b/i.test(label);
-    const warning =
-      "An error branch has no percentage, so it gets 1% of the requests. Change that in the sequence view.";
+    const warning = "An error branch has no percentage, so it gets 1% of the requests. Change that in the text pane.";
     return isFailure || keyword === "break" ? { runs: failureShare, warning } : null;
   });
   const count = known.filter((meaning) => meaning === null).length;
@@ -55,7 +54,7 @@ export function readBlock({ keyword, branches }: Block): readonly BranchMeaning[
     count > 1
       ? "Alternatives without percentages share the requests equally"
       : "An optional block without a percentage always runs";
-  const warning = `${effect}. Change that in the sequence view.`;
+  const warning = `${effect}. Change that in the text pane.`;
   const rest = { runs: Math.max(0, 1 - taken) / count, ...((count > 1 || keyword === "opt") && { warning }) };
   return known.map((meaning) => meaning ?? rest);
 }

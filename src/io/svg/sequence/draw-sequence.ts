@@ -171,7 +171,7 @@ function drawRow(row: SequenceRow, layout: SequenceLayout, palette: DiagramPalet
     svgPill(badge, `fill="${palette.brand}"`, row.number, { size, ink: palette.onBrand, isStrong: true }),
     drawText(row.labelBlock, sequenceFonts.label, palette.ink),
     drawArrow(row.arrow, layout, palette.brand, isDashed),
-    ...row.chips.map((chip) => drawChip(chip, layout.isEditable, palette)),
+    ...row.chips.map((chip) => drawChip(chip, layout.isInteractive, palette)),
   ].join("");
 }
 
@@ -195,7 +195,7 @@ function drawArrow(
 
 function drawChip(
   { text, box, toggle, isExpanded, isOverload }: SequenceChip,
-  isEditable: boolean,
+  isInteractive: boolean,
   palette: DiagramPalette,
 ): string {
   const { size } = sequenceFonts.chip;
@@ -206,6 +206,8 @@ function drawChip(
   return [
     svgRect(box, box.height / 2, `fill="${isOverload ? palette.overWash : palette.panel}" ${outline}`),
     svgText(box.x + 7.5, baselineAt(middle, size), text, { size, ink }),
-    isEditable && toggle !== undefined ? `<path d="${chevron}" fill="none" stroke="${ink}" stroke-width="1.2"/>` : "",
+    isInteractive && toggle !== undefined
+      ? `<path d="${chevron}" fill="none" stroke="${ink}" stroke-width="1.2"/>`
+      : "",
   ].join("");
 }

@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { findOffRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgesFrom, kindOfNode } from "#src/core/design/queries.ts";
 import type { Recording } from "../recording/recording.ts";
@@ -7,6 +6,7 @@ import { designAfter } from "../recording/replay.ts";
 import type { InterviewEvent } from "../round/events.ts";
 import { probeIdOf } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
+import { findOffRoute } from "../routes/off-route.ts";
 
 /** A connection that no route uses, and the sets of journeys that it could join. */
 export interface RouteQuestion {

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { findOffRoute, joinRoute, leaveRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
@@ -9,6 +8,8 @@ import { readRecording } from "../recording/read-recording.ts";
 import { printRecording, type Recording, specOf } from "../recording/recording.ts";
 import { createReplay, lastDesign } from "../recording/replay.ts";
 import { endTimeOf, roundOf } from "../round/interview-round.ts";
+import { joinRoute, leaveRoute } from "../routes/correct-route.ts";
+import { findOffRoute } from "../routes/off-route.ts";
 import { analyzeRecording } from "./analyze-recording.ts";
 import { analyzeRequest } from "./analyze-request.ts";
 import { readingOf } from "./analyzed-design.ts";

@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
-import { wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
 import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
@@ -12,6 +11,7 @@ import { designAfter, lastDesign } from "../recording/replay.ts";
 import type { EventOf, InterviewEventData } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
+import { wholeRouteOf } from "../routes/whole-route.ts";
 import { type Placement, placeEntities, possibleHolders } from "./entities/place-entities.ts";
 import { isHandler } from "./node-queries.ts";
 import { candidatesForRole, withThirdParties } from "./roles/match-roles.ts";

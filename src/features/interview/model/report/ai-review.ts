@@ -1,4 +1,3 @@
-import { wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Blocks, list, table, text, titled } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
@@ -12,6 +11,7 @@ import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { currentSpec, describeRequirementChanges } from "../round/requirement-changes.ts";
 import { answerForTopic, topicTitles } from "../round/topics.ts";
+import { wholeRouteOf } from "../routes/whole-route.ts";
 import { summarizeInterview } from "../rubric/summarize-interview.ts";
 import type { ReportRequest } from "./interview-report.ts";
 import { conversationBlocks, evidenceBlocks, ownScopeBlocks, summaryBlocks } from "./summary-blocks.ts";

@@ -1,5 +1,5 @@
 // @vitest-environment dom
-import { act, render, screen } from "@testing-library/react";
+import { act, cleanup, render, screen } from "@testing-library/react";
 import { expect, onTestFinished, test } from "vitest";
 import { succeed } from "#src/core/util/result.ts";
 import { createActionRegistry } from "#src/editor/session/actions.ts";
@@ -31,6 +31,7 @@ async function renderConversation() {
     dispose() {},
   });
   onTestFinished(interview.close);
+  onTestFinished(cleanup);
   log.add({ type: "phase", phase: "draw" });
   render(
     <ToastProvider>
@@ -53,9 +54,21 @@ test("a route question comes alone, before the confirmation and before a gap's v
   await click("button", "Confirm and continue");
   await find("button", "Move on");
 
-  draw("API -> Redis");
-  expect(screen.getByText(/^Which of these requests use API → Redis/)).toBeVisible();
+  draw("Browsers -> Search service");
+  expect(screen.getByText(/^Which of these requests use Browsers → Search service/)).toBeVisible();
   expect(screen.queryByText("Move on")).toBeNull();
   await click("button", "None");
+  await find("button", "Move on");
+});
+
+test("a service's new call joins the confirmed routes, which the candidate confirms again", async () => {
+  const draw = await renderConversation();
+  draw("Browsers -> API -> Postgres");
+  await click("button", "Confirm and continue");
+  await find("button", "Move on");
+
+  draw("API -> Redis");
+  expect(screen.queryByText(/^Which of these requests use/)).toBeNull();
+  await click("button", "Confirm and continue");
   await find("button", "Move on");
 });

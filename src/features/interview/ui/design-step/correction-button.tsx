@@ -1,6 +1,4 @@
 import { type ReactElement, useState } from "react";
-import { updateCall } from "#src/analysis/editing/journeys/call-commands.ts";
-import { joinRoute, leaveRoute, wholeRouteOf } from "#src/analysis/editing/journeys/whole-route.ts";
 import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -17,6 +15,8 @@ import {
 import type { RoleMatch } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
+import { joinRoute, leaveRoute, setCallOperation } from "#src/features/interview/model/routes/correct-route.ts";
+import { wholeRouteOf } from "#src/features/interview/model/routes/whole-route.ts";
 import { useInterview, useLog } from "../interview-context.ts";
 import styles from "./design-step.module.css";
 import { RoleField } from "./role-field.tsx";
@@ -133,7 +133,7 @@ function renderCalls(design: Design, journeyId: string, onEdit: (edited: Command
               hideLabel
               value={calls[index]?.operation ?? ""}
               options={operations}
-              onChange={(value) => onEdit(updateCall(design, { ...at, fields: { operation: value || null } }))}
+              onChange={(value) => onEdit(setCallOperation(design, { ...at, operation: value || undefined }))}
             />
           )}
         </div>

@@ -1,10 +1,10 @@
-import { setHandledBy } from "#src/analysis/editing/journeys/call-commands.ts";
 import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { describeMovedJourneys } from "#src/editor/shared/journeys/moved-journeys.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { setHandledBy } from "#src/features/interview/model/routes/set-handled-by.ts";
 import styles from "./handled-by-field.module.css";
 
 /** Chooses the service that handles a journey. Renders nothing if its client can reach only one. */

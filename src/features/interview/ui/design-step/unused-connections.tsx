@@ -1,15 +1,15 @@
 import type { ReactElement } from "react";
-import { joinRoute } from "#src/analysis/editing/journeys/whole-route.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { RouteQuestion } from "#src/features/interview/model/conversation/route-question.ts";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { joinRoute } from "#src/features/interview/model/routes/correct-route.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useCandidateSession } from "../interview-context.ts";
 
-/** Confirmed routes don't change as the diagram grows, so this offers to add a connection that they leave out. */
+/** Offers to add a connection that no route takes, such as one to a router's new target. */
 export function UnusedConnections({ edge, choices }: RouteQuestion): ReactElement {
   const { log, interviewer } = useCandidateSession();
   const session = useSessionCommands();
