@@ -10,7 +10,7 @@ import { excluding, filterKeys, joinNonEmpty } from "#src/core/util/collections.
 import { formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { relativeSharesOf } from "./set-connection-rate.ts";
-import { type JourneyCall, markedCallsOf } from "./set-journey-call.ts";
+import { isListedDespiteConnection, type JourneyCall, markedCallsOf } from "./set-journey-call.ts";
 
 function formatShare(share: number): string {
   return share === 0 ? "0" : `${roundToDigits(100 * share, 6)}%`;
@@ -56,7 +56,8 @@ export function journeyAmountOf(design: Design, at: JourneyCall): string | null 
   if (skips.includes(at.edge.id)) return "0";
   const call = calls.find(({ edge }) => edge === at.edge.id);
   const isListed = listedCalls(design.journeys.get(at.journeyId) ?? {}, at.edge.source) !== null;
-  if (isListed && call?.overrides?.includes("calls")) return formatCount(call.calls ?? 1);
+  const isOwn = call?.overrides?.includes("calls") === true || isListedDespiteConnection(design, at);
+  if (isListed && isOwn) return formatCount(call?.calls ?? 1);
   const counts = userSettings(at.edge)["calls"];
   if (!isPlainRecord(counts)) return null;
   // Calls by journey leave out the journeys that they don't name, unless a route lists the call.

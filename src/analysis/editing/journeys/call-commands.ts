@@ -7,7 +7,7 @@ import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { isCacheCondition, kindOfNode } from "#src/core/design/queries.ts";
-import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
@@ -22,7 +22,7 @@ type Calls = readonly RouteCall[];
 /** Lists a caller's changed calls. It renumbers parallel groups, and drops conditions on a cache that was removed. */
 export function listCalls(
   design: Design,
-  { journeyId, callerId }: Caller,
+  { journeyId, callerId, skips }: Caller & Pick<RouteEntry, "skips">,
   change: (calls: Calls) => Calls,
 ): CommandResult {
   const before = journeyCallsOf(design, catalog, journeyId, callerId);
@@ -42,7 +42,7 @@ export function listCalls(
     if (joinsPrevious(changed, index)) return { ...call, parallel: group };
     return joinsPrevious(changed, index + 1) ? { ...call, parallel: ++group } : omit(call, "parallel");
   });
-  return setRouteCalls(design, { journeyId, callerId, calls });
+  return setRouteCalls(design, { journeyId, callerId, calls, skips });
 }
 
 /** Adds a connection that only routes use. */

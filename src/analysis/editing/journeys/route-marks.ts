@@ -73,12 +73,12 @@ function markedCall(list: CallList, call: RouteCall, earlier: RouteCall | undefi
   const isUntouched = earlier === undefined || sameJson(call, earlier);
   if (call.joined === true && (isUntouched || earlier.joined !== true)) return call;
   const followed = followedCall(list.design, list.journey, call.edge);
+  // A list without `skips` was written by a command that doesn't know the marks, so its `overrides` can be stale.
+  const stated = list.entry.skips === undefined ? undefined : call.overrides;
   const isOwn = (key: FollowedKey): boolean => {
-    const isMarked = call.overrides?.includes(key) === true;
+    if (stated !== undefined) return stated.includes(key);
     const isKept = earlier !== undefined && earlier.joined !== true && earlier[key] === call[key];
-    if (isKept) return isMarked || earlier.overrides?.includes(key) === true;
-    // A list without `skips` was edited by something that doesn't know the marks, so they can be stale.
-    return call[key] !== followed[key] || (isMarked && list.entry.skips !== undefined);
+    return isKept ? earlier.overrides?.includes(key) === true : call[key] !== followed[key];
   };
   return withField(omit(call, "joined"), "overrides", nonEmpty(followedKeys.filter(isOwn)));
 }

@@ -1,20 +1,19 @@
 import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { journeyCallsOf, unlistedCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
 import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { edgeUsesOf, reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
 import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { type CommandResult, omit, rejectUnknownId, withField } from "#src/core/design/commands/command-result.ts";
-import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
-import { excluding, nonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { listedCalls, type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
+import { excluding, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -45,12 +44,18 @@ export function markedCallsOf(design: Design, { journeyId, edge: { source: calle
   return { calls, skips: listed === undefined ? [] : skips };
 }
 
+/** Whether a route lists a call that the connection's own condition or amount would keep from the journey. */
+export function isListedDespiteConnection(design: Design, { journeyId, edge }: JourneyCall): boolean {
+  const { calls, condition } = userSettings(edge);
+  if (calls !== 0 && condition !== "read" && condition !== "write") return false;
+  const journey = required(design.journeys.get(journeyId), "the journey");
+  const isStated = listedCalls(journey, edge.source)?.some((call) => call.edge === edge.id && !call.joined) === true;
+  if (!isStated || !additionalEdgeIds(design, edge.source).includes(edge.id)) return false;
+  return !edgeIdsOf(unlistedCallsOf(design, catalog, journey, edge.source)).includes(edge.id);
+}
+
 function storeList(design: Design, { journeyId, edge }: JourneyCall, { calls, skips }: MarkedCalls): CommandResult {
-  const listed = listCalls(design, { journeyId, callerId: edge.source }, () => calls);
-  if (!listed.ok) return listed;
-  const journey = required(listed.value.journeys.get(journeyId), "the journey");
-  const route = journey.route?.map((entry) => (entry.caller === edge.source ? { ...entry, skips } : entry));
-  return succeed(withRecord(listed.value, "journeys", withField(journey, "route", route)));
+  return listCalls(design, { journeyId, callerId: edge.source, skips }, () => calls);
 }
 
 interface SetJourneyCallArgs extends JourneyCall {
@@ -159,20 +164,21 @@ const resetListedCall: Command<JourneyCall> = (design, at) => {
   const list = markedCallsOf(design, at);
   const isOwn = (call: RouteCall): boolean => call.edge === edge.id;
   const isSkipped = list.skips.includes(edge.id);
-  if (!isSkipped && !list.calls.some((call) => isOwn(call) && call.overrides)) return succeed(design);
+  const isForced = isListedDespiteConnection(design, at);
+  if (!isSkipped && !isForced && !list.calls.some((call) => isOwn(call) && call.overrides)) return succeed(design);
   const additional = additionalEdgeIds(design, edge.source);
   const isTarget = (id: string): boolean => !additional.includes(id);
   const skips = excluding(list.skips, [edge.id]);
-  const calls = list.calls.map((call) => {
-    if (isOwn(call)) return omit(call, "overrides");
+  const calls = list.calls.map((call): RouteCall => {
+    if (isOwn(call)) return isForced ? { edge: edge.id, joined: true } : { ...call, overrides: [] };
     // The targets' shares add up to 100%, so none can follow its connection alone.
     const isShare = isTarget(edge.id) && isTarget(call.edge) && Number(call.calls) < 1;
-    return isShare ? withField(call, "overrides", nonEmpty(excluding(call.overrides ?? [], ["calls"]))) : call;
+    return isShare ? { ...call, overrides: excluding(call.overrides ?? [], ["calls"]) } : call;
   });
   // A router's target never joins a list by itself.
-  if (isSkipped && isTarget(edge.id)) calls.push({ edge: edge.id });
+  if (isSkipped) calls.push({ edge: edge.id, ...(!isTarget(edge.id) && { joined: true }) });
   const isDerived = (call: RouteCall): boolean =>
-    call.joined ?? (!call.overrides && !call.label && (isOwn(call) || isTarget(call.edge)));
+    call.joined ?? (!call.overrides?.length && !call.label && (isOwn(call) || isTarget(call.edge)));
   const unlisted = setRouteCalls(design, { journeyId, callerId: edge.source, calls: null });
   if (unlisted.ok && skips.length === 0 && calls.every(isDerived)) {
     const targetsIn = (each: Calls): readonly string[] => edgeIdsOf(each).filter(isTarget).toSorted();
