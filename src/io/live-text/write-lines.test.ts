@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { applyTextSyntax, contentOf } from "#tests/support/io/text-syntax.ts";
 import { findReadBackErrors, writeAllLines } from "#tests/support/io/written-lines.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import { explicitFacts, type FactTable } from "./explicit-facts.ts";
 import { readText } from "./read-text.ts";
 import { writeCall, writeNodeFacts } from "./write-lines.ts";
@@ -35,6 +37,20 @@ test("a component's connection to itself is a display-only loop that reads back"
   const design = sketchFrom("users 10/s -> api -> api: retry");
   expect(design.edges.get("api-to-api")).toMatchObject({ name: "retry", drawnOnly: true });
   expect(findReadBackErrors(design)).toEqual([]);
+});
+
+test.each([
+  "api -> postgres with hot standby, paypal (fallback), retry logic, orders (no PII)",
+  'api -> "Postgres without replicas" (relational database), ticket pool (redis)',
+  "api -> postgres: pool size 20; api -> stripe: no timeout 2s; api -> s3: upload 15 files",
+  "app -> api; journey Buy: writes 5/s { app -> api -> db: save and retry }",
+])("writes words that resemble settings so that they read back without warnings: %s", (text) => {
+  const design = sketchFrom(text);
+  expect(findReadBackErrors(design)).toEqual([]);
+  expect(applyTextSyntax(writeAllLines(design)).warnings).toEqual([]);
+  const exported = applyTextSyntax(writeTextSyntax(design));
+  expect(exported.warnings).toEqual([]);
+  expect(contentOf(exported.design)).toEqual(contentOf(design));
 });
 
 test("writes only the requested facts", () => {

@@ -4,9 +4,11 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { isClientName, maySend, scanAmounts, statesTraffic } from "./facts/scan-amounts.ts";
 import { skipFillers } from "./facts/skip-fillers.ts";
+import { skipNegations } from "./facts/skip-negations.ts";
 import { type SplitHedges, splitHedges } from "./facts/split-hedges.ts";
 import { locateFacts, readLeadingFacts, splitName, subjectOf } from "./facts/split-name.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
+import { findInName, remarkStart, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { isPerSender, mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
@@ -134,6 +136,15 @@ function isMeantAsRate(text: string, nameFrom: number, at: TextRange, amounts: A
   return bareRate.test(text.slice(at.from, at.to)) && isClientName(before);
 }
 
+/** A group's name, such as "Batch", describes its members, so it can be a setting's word. */
+function warnAboutName(name: string, from: number, isGroup: boolean): readonly ParseWarning[] {
+  const amounts = findUnknownAmount(name, from, "it stays in the name");
+  const absorbed = amounts.length > 0 || isGroup ? undefined : findInName(name);
+  if (absorbed === undefined) return amounts;
+  const warning = warnAboutAbsorbed(absorbed, from, "name");
+  return [remarkStart.test(name) ? warning : { ...warning, doubtedName: name }];
+}
+
 /**
  * Consumes the component at the cursor. Returns null if there's none.
  * @param context null in a name field, where operators and verbs are part of the name
@@ -150,13 +161,18 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const inQuotes = takeQuoted(cursor);
   const id = inQuotes === null ? undefined : cursor.takeSticky(exactId)?.[1];
   const textFrom = cursor.offset;
-  const pairs = skipName(cursor, context);
+  const typedPairs = skipName(cursor, context);
   const isSentence = context !== null && (context.isSentence || matchVerb(cursor) !== null);
   const source = text.slice(textFrom, cursor.offset);
   const fullText = isSentence ? source.replace(/\.\s?$/, "") : source;
   if (inQuotes === null && decodeLineBreaks(fullText).trim() === "") return null;
-  const hedged = inQuotes === null ? readHedgedAmounts(fullText, context) : null;
-  const cleaned = hedged ?? skipFillers(fullText, inQuotes ?? subjectOf(fullText), inQuotes !== null);
+  const { plain: affirmed, warnings: negations } = skipNegations(fullText, textFrom, {
+    isNamed: inQuotes !== null || context?.previous !== undefined,
+    followsName: inQuotes !== null || context?.continuesAmounts === true,
+  });
+  const pairs = typedPairs.filter(({ from }) => affirmed.charAt(from - textFrom) === "(");
+  const hedged = inQuotes === null ? readHedgedAmounts(affirmed, context) : null;
+  const cleaned = hedged ?? skipFillers(affirmed, inQuotes ?? subjectOf(affirmed), inQuotes !== null);
   const rawText = inQuotes === null ? cleaned.plain.trimStart() : cleaned.plain;
   const from = textFrom + cleaned.plain.length - rawText.length;
   const span = { from: start, to: textFrom + fullText.trimEnd().length };
@@ -181,7 +197,8 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const nameEndFrom = from + rawText.indexOf(nameEnd ?? "", rest);
   const count = before === null ? {} : { instances: before.instances };
   const amounts = locateFacts([leading.amounts, split.amounts].reduce(mergeAmounts, count), rawText, from);
-  const unknown = findUnknownAmount(rawText.slice(nameFrom, rest), from + nameFrom, "it stays in the name");
+  const isGroup = text.charAt(cursor.offset) === "{";
+  const unknown = warnAboutName(rawText.slice(nameFrom, rest), from + nameFrom, isGroup);
   const hasUnreadSchedule = !statesTraffic(amounts) && /\severy\s/i.test(rawText) && maySend(subjectOf(plain));
   return {
     component: {
@@ -196,7 +213,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
       ...amounts,
     },
     amounts,
-    warnings: [...ignored, ...unknown, ...split.warnings].map((warning) =>
+    warnings: [...negations, ...ignored, ...unknown, ...split.warnings].map((warning) =>
       hasUnreadSchedule || isMeantAsRate(text, start, warning.at, amounts) ? { ...warning, losesRate: true } : warning,
     ),
   };

@@ -18,6 +18,8 @@ export interface ParseWarning {
   readonly isNote?: boolean;
   /** Set if a typed rate has no effect, so the results would cover less traffic than the author typed. */
   readonly losesRate?: true;
+  /** The unquoted name that the warning is about. Another mention can show that it's only a name. */
+  readonly doubtedName?: string;
   /** A quick fix that replaces the text in a range. */
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
 }

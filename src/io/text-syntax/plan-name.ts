@@ -10,6 +10,7 @@ import { namesProduct, typeInParentheses } from "./name-qualifiers.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import { type ParsedNodeFields, parseNameField } from "./parse-node.ts";
 import type { ParseWarning } from "./parsed-text.ts";
+import { withoutSettledDoubts } from "./phrases/absorbed-facts.ts";
 import { planConnections } from "./plan-connections.ts";
 import { undecided } from "./plan-node.ts";
 import { planNodes } from "./plan-nodes.ts";
@@ -33,7 +34,7 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   const read = readNameField(text);
   if (node === undefined || read === null) return { name: text.trim(), drawn: draft.changes(), warnings };
   const warn = (added: ParseWarning): void => void warnings.push(added);
-  warnings.push(...read.warnings);
+  warnings.push(...withoutSettledDoubts(read.warnings, [read.component], (name) => name === node.name));
   const { typeText, id: _id, hasExactId: _hasExactId, ...plain } = withHostingInName(read.component, text);
   // Text in parentheses that isn't a component type is part of the name, as in "Orders (EU)".
   const isType = typeText !== undefined && typeInParentheses(plain.name, typeText.text) !== null;

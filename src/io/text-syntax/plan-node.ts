@@ -21,9 +21,10 @@ import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import type { Draft } from "./design-draft.ts";
 import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";
-import { namesProduct, rulesOutProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
+import { namesModel, namesProduct, rulesOutProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, Warn } from "./parsed-text.ts";
+import { findInRemark, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { withoutGuessedSettings } from "./plan-settings.ts";
 
 export const undecided = "undecided";
@@ -122,7 +123,9 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
   const presetId = suggestPresetId(typeText.text);
   const isKnownWord = findKindByName(typeText.text) !== null || deploymentWord.test(typeText.text);
   const suggestion = presetId ?? (isKnownWord ? null : suggestKnownName(typeText.text));
-  if (suggestion !== null) {
+  const absorbed = namesModel(name, typeText.text) ? undefined : findInRemark(typeText.text, name);
+  if (absorbed !== undefined && presetId === null) warn(warnAboutAbsorbed(absorbed, typeText.at.from, "name"));
+  else if (suggestion !== null) {
     const remedy = { label: `${suggestion}?`, at: typeText.at, replacement: suggestion };
     warn({
       at: typeText.at,

@@ -20,6 +20,7 @@ import { planServiceRates } from "./facts/service-rates.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextError, TextRange, Warn } from "./parsed-text.ts";
+import { withoutSettledDoubts } from "./phrases/absorbed-facts.ts";
 import { type PlannedLink, planConnections } from "./plan-connections.ts";
 import { JourneyPlanner } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
@@ -86,7 +87,8 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     if (warnings.length > limits.problems || isRepeated) return;
     warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
   };
-  for (const warning of typed.warnings) warn(warning);
+  const exists = (name: string): boolean => Boolean(nameIndex.findAnywhere(name));
+  for (const warning of withoutSettledDoubts(typed.warnings, typed.nodes, exists)) warn(warning);
   const draft = new Draft(
     declared.design,
     typed.nodes.flatMap(({ id, hasExactId }) => (hasExactId && id) || []),

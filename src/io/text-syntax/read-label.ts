@@ -2,11 +2,14 @@ import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { findPercentage } from "#src/core/util/amounts/read-number.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { withoutNegations } from "#src/core/util/negations.ts";
 import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
+import { warnAboutNegation } from "./facts/skip-negations.ts";
 import type { Amounts, ArrowMeaning, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
-import { extractOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
+import { findInLabel, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
+import { extractOptions, findNegatedOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
 import { rateLimit } from "./phrases/call-phrases.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
@@ -30,6 +33,13 @@ interface LabelContext {
   readonly listEnd: string | undefined;
   /** The meaning of the arrow before the component, or null if there's none. */
   readonly arrow: ArrowMeaning | null;
+}
+
+interface LabelPlace {
+  readonly at: TextRange;
+  readonly source: string;
+  /** A display-only connection has no settings that its label could be meant as. */
+  readonly isDisplayOnly: boolean;
 }
 
 const hasRate = (flow: CallOptions | null): boolean => flow?.settings["ratePerSecond"] !== undefined;
@@ -77,6 +87,10 @@ export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
     inQuotes === null ? decodeLineBreaks(split.label.replace(escaped, "$1$2")).trim() : inQuotes + afterQuotes;
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   const isOnConnection = arrow !== null || precedesArrow();
+  const place: LabelPlace = { at, source: text, isDisplayOnly: arrow === "shows" };
+  const inLabel = isVerbatim
+    ? warnAboutWords(inQuotes === null ? "" : afterQuotes, place)
+    : warnAboutLabel(isOnConnection ? label : unquoted, place);
   return {
     at,
     isOnConnection,
@@ -86,12 +100,13 @@ export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
       ...(flow !== null && { flow }),
     },
     amounts: isAmounts ? amounts : null,
-    warnings: isVerbatim ? warnings : [...warnAboutLabel(isOnConnection ? label : unquoted, at), ...warnings],
+    warnings: [...inLabel, ...warnings],
   };
 }
 
 /** Warns about text in a label that looks like a value, but sets nothing. */
-function warnAboutLabel(label: string, at: TextRange): readonly ParseWarning[] {
+function warnAboutLabel(label: string, place: LabelPlace): readonly ParseWarning[] {
+  const { at } = place;
   const rate = rateLimit.test(label) ? undefined : findRate(label);
   if (rate !== undefined) {
     const advice = "Write a connection's rate as in “api -> db: 40/s”, or put the label in quotes.";
@@ -99,9 +114,18 @@ function warnAboutLabel(label: string, at: TextRange): readonly ParseWarning[] {
   }
   const counts = readsAndWrites.exec(label);
   if (counts !== null) return counts[5] === undefined ? [] : [warnAboutUnknown(counts[5], at)];
-  const unapplied = findUnapplied(label);
-  const advice = "To keep it without this warning, put the label in quotes.";
-  return unapplied === undefined ? [] : [{ at, text: `“${unapplied}” is only a label, and sets nothing. ${advice}` }];
+  return warnAboutWords(label, place);
+}
+
+function warnAboutWords(words: string, { at, source, isDisplayOnly }: LabelPlace): readonly ParseWarning[] {
+  const value = findUnapplied(withoutNegations(words));
+  if (value === undefined && isDisplayOnly) return [];
+  const absorbed = value === undefined ? findInLabel(words) : { text: value };
+  if (absorbed === undefined) return [];
+  // Options can stand between the label's words, so its offsets aren't the source's.
+  const offset = source.slice(at.from, at.to).indexOf(absorbed.text);
+  const warning = warnAboutAbsorbed({ ...absorbed, offset }, at.from, "label");
+  return [offset < 0 ? { ...warning, at } : warning];
 }
 
 function warnAboutUnknown(words: string, at: TextRange): ParseWarning {
@@ -199,6 +223,19 @@ function takeOptions(
   return longer && { ...flow, ...longer };
 }
 
+/** Consumes an item such as "no timeout", which is neither an option nor the next component. */
+function skipNegation(cursor: Cursor, listEnd: string | undefined, warnings: ParseWarning[]): boolean {
+  const start = cursor.offset;
+  skipBlanks(cursor);
+  const from = cursor.offset;
+  skipLabel(cursor, listEnd);
+  const item = cursor.text.slice(from, cursor.offset).trimEnd();
+  const isNegation = findNegatedOptions(item).some(({ text, isAbsence }) => isAbsence && text === item);
+  if (isNegation) warnings.push(warnAboutNegation(item, from));
+  else cursor.offset = start;
+  return isNegation;
+}
+
 /**
  * Call options continue after a comma, as in "on write, async". Each option can be set only once, which bounds the
  * loop.
@@ -213,6 +250,7 @@ function takeMoreOptions(
   while (cursor.text.charAt(cursor.offset) === ",") {
     const { offset } = cursor;
     cursor.offset += 1;
+    if (skipNegation(cursor, listEnd, warnings)) continue;
     const longer = takeField(cursor, flow) ?? takeOptions(cursor, flow, listEnd, warnings);
     // Without a call, a rate is the component's, as in "users: 1k/s, 99.9%".
     if (longer === null || (hasRate(longer) && (arrow === null || arrow === "shows"))) {

@@ -185,7 +185,7 @@ export class TextSyntaxParser {
     if (
       chain.isEmpty &&
       groupIndex === undefined &&
-      isAboutDesign(component, amounts) &&
+      isAboutDesign(component, warnings.length > 0 ? { facts: [], ...amounts } : amounts) &&
       !this.#cursor.match(arrowStart)
     ) {
       this.#facts.push(...(amounts.facts ?? []));

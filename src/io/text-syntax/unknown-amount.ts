@@ -32,6 +32,8 @@ const measure = new RegExp(
     // Matches a count: "3 zones", "500 widgets/s", or any number that starts the name.
     String.raw`(?<!${numberedNoun}\s)${wordStart}${digits}\s(?:\p{L}{1,20}\s)?\p{L}{1,20}(?:(?<![siu])s(?![\p{L}\d])|\s?\/\s?\p{L}{1,12}|\sper\s\p{L}{1,12})`,
     String.raw`(?<=^|\(|with\s)${digits}(?=\s(?!${compound})\p{L})`,
+    // Matches a ratio: "read:write 100:1".
+    String.raw`(?<=\s)\d{1,4}:\d{1,4}$`,
     // Matches a rate without a known unit: "users 500 req" and "users 500".
     String.raw`(?<=[^s]s\s)${digits}\s?(?:req|[rq](?:sp|p))$`,
     String.raw`(?<=[^s]s\s)\d{3}$|(?<=\s)(?:\d{4,9}|\d{1,3}(?:,\d{3}){1,3})$`,

@@ -106,7 +106,7 @@ const numbering = /^(?:[a-z]|v?\d+[a-z]?|[a-z]\d+)$/;
 const tags = wordSet(`one two three four east west north south central us eu uk apac emea asia europe global local
   prod production staging dev test blue green canary old new main active passive hot cold internal mini pro turbo`);
 /** Collective nouns. A name such as "worker pool" takes its type from the preceding word. */
-const collectives = wordSet("pool fleet farm layer set ring ensemble stack deployment");
+export const collectives: ReadonlySet<string> = wordSet("pool fleet farm layer set ring ensemble stack deployment");
 
 function toSegment(words: readonly string[]): Segment {
   const matches = matchNames(words);

@@ -1,6 +1,7 @@
 import { hasAny, tokenize, withoutPaths } from "#src/core/component-api/names/tokens.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { amountOf, decimal, digits, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
+import { withoutNegations } from "#src/core/util/negations.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
 import { competingCalls } from "./weighted-calls.ts";
@@ -54,7 +55,7 @@ export function guessFromLabels({ edges }: Sketch): void {
     const isOnMiss = label.has("miss") && followsCache(edge);
     if (isOnMiss) guess(edge, "condition", "miss", "label");
     if (hasAny(label, fallback) && source.outgoing.length > 1) guess(edge, "condition", "fallback", "label");
-    guessAmounts(edge, (edge.record.name ?? "").toLowerCase(), isOnMiss);
+    guessAmounts(edge, withoutNegations(edge.record.name ?? "").toLowerCase(), isOnMiss);
   }
 }
 
@@ -97,6 +98,16 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
 export function hasLabeledAmount({ name = "", guessed = {} }: DesignEdge): boolean {
   if (guessed["batch"] === "label") return batchSize.test(name.toLowerCase());
   return /\d/.test(name) && (guessed["calls"] === "label" || guessed["weight"] === "label");
+}
+
+/** Returns true if inference reads a number from the label, as in "3 queries". */
+export function statesAmount(label: string): boolean {
+  return [batchSize, oneInMany, factor, itemsPerRequest, callCount].some((amount) => amount.test(label.toLowerCase()));
+}
+
+/** Returns true if inference reads a setting from this word of a label. */
+export function isGuessedFrom(word: string): boolean {
+  return [asynchronous, replicating, fallback, batched, toAll].some((words) => hasAny(tokenize(word), words));
 }
 
 /** Reads "5%" or "1 in 20". */

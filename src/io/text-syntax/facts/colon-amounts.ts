@@ -4,6 +4,7 @@ import type { ParsedLabel } from "../read-label.ts";
 import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
 import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
 import { skipFillers } from "./skip-fillers.ts";
+import { skipNegations } from "./skip-negations.ts";
 
 interface ColonAmounts {
   /** Null if the text is a note or a label. */
@@ -29,8 +30,11 @@ export function readColonAmounts(
     return !isOnConnection || isAboutTarget ? { amounts: whole, warnings: [] } : none;
   }
   if (/^["“]|\\/.test(text) || (isOnConnection && !text.includes("%"))) return none;
-  const { plain, hedges } = isClientName(node.name) ? skipFillers(text, node.name, true) : { plain: text, hedges: [] };
-  const ignored = hedges.map((hedge) => unknownValue(hedge.text, at.from + hedge.offset));
+  const { plain: affirmed, warnings: negations } = skipNegations(text, at.from, { isNamed: true, followsName: true });
+  const { plain, hedges } = isClientName(node.name)
+    ? skipFillers(affirmed, node.name, true)
+    : { plain: affirmed, hedges: [] };
+  const ignored = [...negations, ...hedges.map((hedge) => unknownValue(hedge.text, at.from + hedge.offset))];
   const scan = (hasRate: boolean) => scanAmounts(plain, { subject: node.name, followsName: true, hasRate }, true);
   const { amounts, rest, leftovers: after } = scan([node, scan(false).amounts].some(statesTraffic));
   const leftovers = rest === 0 ? after : [{ from: 0, to: rest }, ...after];

@@ -47,6 +47,17 @@ const memory: Meaning = (bytes, target) =>
 /** Memory-optimized machines have up to 32 GB per vCPU, so a larger size is data. */
 const maxRamPerCpu = 32 * 2 ** 30;
 
+/** No process runs in less memory. */
+const minRamBytes = 1e6;
+
+/** Returns true if a bare size is more likely that of a request or a record, as in "500/s, 4 KB each". */
+function isSizeOfItem({ key, value, text }: Fact, { kind, amounts, numberOf }: Target): boolean {
+  if (key !== "size") return false;
+  const isEach = /each$/i.test(text);
+  if (Number(value) < minRamBytes) return isEach || kind.role === "server";
+  return isEach && amounts.rates !== undefined && (amounts.instances ?? numberOf("cpusPerInstance")) === undefined;
+}
+
 const concurrency: Meaning = (_, { numberOf }) => ({
   concurrency: (numberOf("workers") ?? 1) * (numberOf("threads") ?? 1),
 });
@@ -184,9 +195,11 @@ export function interpretFacts(
     numberOf: (key) => Number(facts.find((fact) => fact.key === key)?.value) || undefined,
   };
   const phrases = facts.filter((fact) => !fact.isPair && !hasKeys(callFactsOf({ facts: [fact] }, kind.id)));
-  for (const { key, value, text, at = amounts.at } of phrases.toSorted(
+  for (const fact of phrases.toSorted(
     ascending(({ key }) => (key === "multiZone" ? -1 : Number(key in modifiers || key === "billingMode"))),
   )) {
+    const { value, text, at = amounts.at } = fact;
+    const key = isSizeOfItem(fact, target) ? "unclearSize" : fact.key;
     const deployment = key in modifiers ? kind.deployment(valid()) : null;
     const values =
       (deployment && modifiers[key]?.(value, deployment)) ??
@@ -221,6 +234,7 @@ export function interpretFacts(
 
 const reasons: Readonly<Record<string, string>> = {
   unknownMachine: "it isn't a known instance type. Check the spelling, or write its size, as in “4 vCPU, 16 GB RAM”",
+  unclearSize: "it doesn't say what has that size. Write it as in “4 KB requests”, “4 KB items”, or “4 GB RAM”",
   gpus: "it doesn't name the GPU. Write it as in “2x H100”",
   billingMode: "that billing mode isn't modeled, so the bill uses on-demand prices",
   edition: "Plimsoll has no price for it on this hosting",

@@ -44,6 +44,6 @@ const numbered = new RegExp(String.raw`(?:^|\s)${numberedNoun}$`, "i");
 
 /** Returns true if a phrase such as "8 shards" is a count. Without a preceding name, it's itself a component. */
 export function isCountAfter(before: string, phrase: string): boolean {
-  const isMarked = /^(?:\+|on\s)|^(?!an?\s).*s(?:\seach|\sper\s\w+)?$/i.test(phrase);
+  const isMarked = /^(?:\+|on\s|no\s)|^(?!an?\s).*s(?:\seach|\sper\s\w+)?$/i.test(phrase);
   return connector.test(before) || (isMarked && before !== "" && !numbered.test(before));
 }

@@ -3,6 +3,7 @@ import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
+import { findNegations, type Negation } from "#src/core/util/negations.ts";
 import { payloadSuffixes } from "../facts/fact-phrases.ts";
 import { readCallPair } from "../facts/setting-pairs.ts";
 import { splitHedges } from "../facts/split-hedges.ts";
@@ -55,8 +56,22 @@ function isDataSize(option: object): boolean {
 
 const sizedBatch = /batch(?=(?: size|(?:es)? of)? \d)/gi;
 
+/** Finds the negations that aren't options themselves, as "no retries" is. */
+export function findNegatedOptions(text: string): readonly Negation[] {
+  return findNegations(text).flatMap((negation) => {
+    const { text: words, offset, denied } = negation;
+    const isOption = wordEnds(`${words} `).some((end) => parseCallOptions(words.slice(0, end)) !== null);
+    return isOption ? findNegatedOptions(denied.padStart(offset + words.length)) : negation;
+  });
+}
+
+function isNegated(phrase: string, before: string): boolean {
+  return findNegatedOptions(`${before} ${phrase}`).some(({ offset, text }) => offset + text.length > before.length);
+}
+
 /** Returns true if a phrase that parses as an option also means that option at this position in a label. */
 function isOption(option: object, phrase: string, before: string, after: string): boolean {
+  if (isNegated(phrase, before)) return false;
   if ("timeoutMs" in option || "retries" in option) return true;
   if ("ratePerSecond" in option) {
     const isCapacity = readAmounts(`${phrase} ${after}`, true).amounts.facts !== undefined;

@@ -1,5 +1,7 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { JsonValue } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { findNegations } from "#src/core/util/negations.ts";
 import type { Amounts, ParsedJourney, ParsedRate, ParseWarning, TextRange } from "../parsed-text.ts";
 import { mergeAmounts } from "../read-amounts.ts";
 import { markLostRate } from "../unknown-amount.ts";
@@ -52,8 +54,18 @@ function takeNumber(
   return typeof value === "number" && isValid(value) && facts.delete(path) ? value : undefined;
 }
 
+/** In "no strong consistency", the value after the negation becomes unknown text too. */
+function withoutDeniedValues(items: readonly HeaderItem[]): readonly HeaderItem[] {
+  return items.map((item, index) => {
+    const phrase = `${items[index - 1]?.text ?? ""} ${item.text}`;
+    const isDenied = findNegations(phrase).some(({ denied }) => item.text.startsWith(denied));
+    return isDenied ? omit(omit(item, "fact"), "amounts") : item;
+  });
+}
+
 /** Combines a header's items, and warns about those that have no effect. */
-export function toHeaderValues(items: readonly HeaderItem[], at: TextRange): HeaderValues {
+export function toHeaderValues(typed: readonly HeaderItem[], at: TextRange): HeaderValues {
+  const items = withoutDeniedValues(typed);
   const { rate, unused } = pickRate(items);
   const otherLoads = [...unused];
   const unknown: HeaderItem[] = [];

@@ -1,0 +1,186 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { exampleOf } from "../facts/text-phrase.ts";
+import { parseTextSyntax, quotedIfNeeded } from "../parse-text-syntax.ts";
+import { planName } from "../plan-name.ts";
+import { quoteText } from "../quoted-text.ts";
+import { componentPhrases } from "../read-amounts.ts";
+import { callPhrases } from "./call-phrases.ts";
+
+const warningsOf = (text: string): readonly string[] => applyTextSyntax(text).warnings;
+
+/** Returns everything that the analysis reads, with its guesses, but without names and labels. */
+function meaningOf(text: string) {
+  const { nodes, edges, journeys, requirements } = applyTextSyntax(text).design;
+  return {
+    requirements,
+    nodes: [...nodes.values()].map(({ kind, settings }) => ({ kind, settings })),
+    edges: [...edges.values()].map(({ settings }) => settings),
+    journeys: [...journeys.values()],
+  };
+}
+
+describe("a fact in a name or label", () => {
+  test.each([
+    ["api -> postgres with hot standby", "standby", "“2 standbys” after the name"],
+    ["api -> stripe, paypal (fallback)", "fallback", "“as fallback” after a colon"],
+    ["api -> stripe: 2s timeout, retry twice", "retry", "“3 retries” after a colon"],
+    ["api -> postgres: pool size 20", "pool", "“connection pool: <value>” after a colon"],
+    ["api -> stripe: circuit breaker", "circuit breaker", "“circuit breaker: true” after a colon"],
+    ['api -> stripe: "charge" retried', "retried", "“3 retries” after a colon"],
+    ["lb with sticky sessions -> api", "sticky sessions", "“sticky sessions: true” in parentheses"],
+    ["api -> db pool 20", "pool", "name in quotes"],
+    ["api -> stripe: 4 attempts", "4 attempts", "label in quotes"],
+    ["api -> stripe: wait 30 x2", "wait 30", "label in quotes"],
+    ["api -> orders (no PII)", "no PII", "name in quotes"],
+    ["users 1k/s, read:write 100:1 -> api", "100:1", "name in quotes"],
+    ["publishers 500/s writes, 4 KB each -> kafka", "4 KB each", "“4 KB requests”"],
+  ])("gets one warning in %j", (text, words, advice) => {
+    const warnings = warningsOf(text);
+    expect(warnings).toEqual([expect.stringContaining(`“${words}”`)]);
+    expect(warnings[0]).toContain(advice);
+  });
+
+  test("is marked apart from the label's options", () => {
+    const text = "api -> postgres: pool size 20 timeout 2s";
+    const marked = parseTextSyntax(text).warnings.map(({ at }) => text.slice(at.from, at.to));
+    expect(marked).toEqual(["pool"]);
+  });
+
+  test.each([
+    "API 2",
+    "S3",
+    "Shard 3",
+    "Standby DB",
+    "retry queue",
+    "worker pool",
+    "batch importer",
+    "transaction log",
+    "not found handler",
+    "do not disturb service x3",
+    "no sql db",
+    "db (version 2)",
+    "batch { resizer }",
+    "ticket pool (redis); ticket pool -> s3",
+    '"retry logic"; retry logic -> s3',
+  ])("isn't suspected in the name %j", (name) => {
+    expect(warningsOf(`us-east-1 { app -> ${name} }`).filter((text) => text.startsWith("“"))).toEqual([]);
+  });
+
+  test.each([
+    "HTTP/2",
+    "1. login",
+    "2 validate token",
+    "TLS 1.3",
+    "302 redirect",
+    "204 No Content",
+    "if not found insert",
+    "POST /retry",
+    "move to retry queue",
+    "3 queries",
+    "nightly batch",
+    "\\pool size 20",
+  ])("isn't suspected in the label %j", (label) => {
+    expect(warningsOf(`api -> db: ${label}`)).toEqual([]);
+  });
+
+  test("isn't suspected on a display-only connection", () => {
+    expect(warningsOf("api ..> db: retry")).toEqual([]);
+  });
+
+  test("isn't suspected in a name that the design already has", () => {
+    const { design } = applyTextSyntax('"retry logic"');
+    const [id = ""] = design.nodes.keys();
+    expect(applyTextSyntax("api -> retry logic", { design }).warnings).toEqual([]);
+    expect(planName(design, id, "retry logic x2").warnings).toEqual([]);
+    expect(planName(design, id, "fallback logic").warnings).toHaveLength(1);
+  });
+});
+
+describe("a negation", () => {
+  test.each([
+    ["api -> rds postgres# -> s3", " (no multi-AZ)"],
+    ["api -> postgres#", " (no index)"],
+    ["api -> postgres#", " without replicas"],
+    ["api -> postgres#", " not on rds"],
+    ["api -> postgres#", ", no queue"],
+    ["api -> postgres (#8 shards)", "no multi-AZ, "],
+    ["postgres: 2 shards#", " no multi-AZ"],
+    ["api -> db, stripe#", ": no fallback"],
+    ["api -> stripe: charge#, x3", ", no timeout"],
+    ["journey Buy: writes 5/s# { app -> api }", " no strong consistency"],
+    ["api -> db#", "\ndesign (no multi-AZ)"],
+  ])("leaves %j as it is with %j", (text, negation) => {
+    expect(meaningOf(text.replace("#", negation))).toEqual(meaningOf(text.replace("#", "")));
+    expect(warningsOf(text.replace("#", negation))).toEqual([expect.stringMatching(/^“(?:no|without)/)]);
+  });
+
+  test.each([
+    ["api -> stripe: no retries timeout 2s", { retries: 0, timeoutMs: 2000 }],
+    ["api -> stripe: charge no retries timeout 2s", { retries: 0, timeoutMs: 2000 }],
+    ["api -> stripe (no retries)", { retries: 0 }],
+    ["api -> postgres with 8 shards, no replicas", { shards: 8, replicasPerShard: 0 }],
+    ["api -> postgres no standby", { standbys: 0 }],
+  ])("is a count of 0 in %j", (text, settings) => {
+    const { design, warnings } = applyTextSyntax(text);
+    const records = [...design.nodes.values(), ...design.edges.values()];
+    expect(Object.assign({}, ...records.map(userSettings))).toEqual(settings);
+    expect(warnings).toEqual([]);
+  });
+});
+
+test.each([
+  ["api 4 KB each", {}],
+  ["ingest service 500/s writes, 10 MB each", {}],
+  ["api x3 16 GB each", { instances: 3, ramBytes: 16e9 }],
+  ["redis 500 KB", { memoryBytes: 500_000 }],
+])("reads a bare size as memory only if it can be, in %j", (text, settings) => {
+  const [node = {}] = applyTextSyntax(text).design.nodes.values();
+  expect(userSettings(node)).toEqual(settings);
+});
+
+describe("any phrase of the syntax", () => {
+  const options = { seed: 110, numRuns: bySize({ small: 30, full: 600 }) };
+  const negation = fc.constantFrom("no", "without", "without a", "No");
+  const componentPhrase = fc.constantFrom(...componentPhrases.map(exampleOf));
+  const callPhrase = fc.constantFrom(...callPhrases.map(exampleOf));
+
+  function expectNoEffect(base: string, addition: string): void {
+    expect(meaningOf(base + addition)).toEqual(meaningOf(base));
+    expect(warningsOf(base + addition)).not.toEqual([]);
+  }
+
+  test("sets nothing on a component after a negation", () => {
+    const name = fc.constantFrom("postgres", "redis", "kafka", "orders service x2");
+    const form = fc.constantFrom(" #", " (#)", " with #", ", #");
+    const property = fc.property(name, form, negation, componentPhrase, (target, place, word, phrase) => {
+      expectNoEffect(`users 50/s -> api -> ${target}`, place.replace("#", `${word} ${phrase}`));
+    });
+    fc.assert(property, options);
+  });
+
+  test("sets nothing on a connection after a negation", () => {
+    const start = fc.constantFrom("charge ", "charge, ", "x2, ");
+    const property = fc.property(start, negation, callPhrase, (label, word, phrase) => {
+      const base = `users 50/s -> api -> redis, stripe: ${label.replace(/,? $/, "")}`;
+      expectNoEffect(base, `${label.includes(",") ? "," : ""} ${word} ${phrase}`);
+    });
+    fc.assert(property, options);
+  });
+
+  test("gets no warning in quotes, or in a name that Plimsoll writes", () => {
+    const words = fc.array(fc.oneof(negation, componentPhrase, callPhrase, fc.constantFrom("pool", "with", "db")), {
+      minLength: 1,
+      maxLength: 4,
+    });
+    const property = fc.property(words, (parts) => {
+      const name = parts.join(" ");
+      expect(warningsOf(`api -> ${quoteText(name)}: ${quoteText(name)}`)).toEqual([]);
+      expect(parseTextSyntax(`api -> ${quotedIfNeeded(name)}`).warnings).toEqual([]);
+    });
+    fc.assert(property, options);
+  });
+});

@@ -1,0 +1,123 @@
+import { collectives } from "#src/analysis/inference/names/parse-name.ts";
+import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { isGuessedFrom, statesAmount } from "#src/analysis/inference/rules/guess-from-labels.ts";
+import { digits } from "#src/core/util/amounts/read-number.ts";
+import { findNegations, withoutNegations } from "#src/core/util/negations.ts";
+import { isRuntime } from "../facts/fact-phrases.ts";
+import { namesProduct, typeInParentheses } from "../name-qualifiers.ts";
+import { nameKeyOf } from "../node-name-index.ts";
+import type { ParsedNode, ParseWarning } from "../parsed-text.ts";
+import { numberedNoun } from "../unknown-amount.ts";
+import { findSettingWords, type SettingWord } from "./setting-words.ts";
+
+/** Words in a name or a label that read like a fact, but set nothing. */
+export interface AbsorbedFact {
+  readonly text: string;
+  readonly offset: number;
+  /** How to type the setting, if the words name one. */
+  readonly usage?: string;
+}
+
+/** Starts the words that describe a component, as in "postgres with hot standby". */
+export const remarkStart: RegExp = /\s(?:with|as|has)\s/i;
+
+/** Returns true if a setting's word starts the name of a thing, as in "retry queue" and "batch importer". */
+function startsNoun({ offset }: SettingWord, text: string): boolean {
+  const rest = text.slice(offset);
+  return recognizeName(rest).kind !== null || /^(?:\S+ ){1,2}\p{L}{4,}[eo]rs?$/u.test(rest);
+}
+
+/** In "worker pool", the last word takes the type of the one before it. */
+function isCollective({ text, offset }: SettingWord, name: string): boolean {
+  const isLast = /^(?: \w)?$/.test(name.slice(offset + text.length));
+  return isLast && collectives.has(text.toLowerCase()) && recognizeName(name).kind !== null;
+}
+
+function findAbsence(text: string): AbsorbedFact | undefined {
+  const found = findNegations(text).find(
+    ({ isAbsence, denied }) => isAbsence || /\d/.test(denied) || findSettingWords(denied).length > 0,
+  );
+  return found && { text: found.text, offset: found.offset };
+}
+
+const number = new RegExp(String.raw`(?<![^\s(=~])${digits}(?![^\s),])`, "g");
+const identified = new RegExp(
+  `^(?:${numberedNoun}|step|page|top|port|version|status|code|returns?|https?|tls|tcp|udp|oauth|no)$`,
+  "i",
+);
+
+/** Finds a count, as in "3 attempts", or a value, as in "limit 50". "Step 2", "OAuth 2", and "302 redirect" are neither. */
+function findNumber(text: string): AbsorbedFact | undefined {
+  for (const { 0: value, index } of text.slice(0, 200).matchAll(number)) {
+    const [lead = "", previous = ""] = /(\p{L}+)[ =]$/u.exec(text.slice(0, index)) ?? [];
+    const isProperNoun = /.\p{Lu}/u.test(previous) || isRuntime(previous) || namesProduct(previous);
+    if (isProperNoun || identified.test(previous)) continue;
+    const after = text.slice(index + value.length);
+    const [counted] = /^(?: \p{L}+)?? \p{L}+[^\Wsui]s\b/u.exec(after) ?? [];
+    if (counted !== undefined) return { text: value + counted, offset: index };
+    if (lead !== "" && /^(?:$|[),])/.test(after)) return { text: lead + value, offset: index - lead.length };
+  }
+  return undefined;
+}
+
+/** Finds a fact in the text that describes a component, such as the text in its parentheses. */
+export function findInRemark(remark: string, subject: string): AbsorbedFact | undefined {
+  const setting = findSettingWords(remark, subject).find(({ isOrdinary }) => !isOrdinary);
+  return findAbsence(remark) ?? setting ?? findNumber(remark);
+}
+
+export function findInName(name: string): AbsorbedFact | undefined {
+  const end = remarkStart.exec(name)?.index ?? name.length;
+  const head = name.slice(0, end);
+  const inHead = findSettingWords(head).find(
+    (found) => !found.isOrdinary && !startsNoun(found, head) && !isCollective(found, head),
+  );
+  // Spaces keep the offsets valid.
+  const remark = name.slice(end).padStart(name.length);
+  const inRemark = end === name.length ? undefined : (findInRemark(remark, head) ?? findSettingWords(remark)[0]);
+  return findAbsence(name) ?? inHead ?? inRemark;
+}
+
+/** Skips the words and numbers that inference reads, such as "async" and "3 queries". */
+export function findInLabel(label: string): AbsorbedFact | undefined {
+  const setting = findSettingWords(label).find((found) => {
+    if (found.isOrdinary || isGuessedFrom(found.text)) return false;
+    // "Circuit breaker" is a type in "ask circuit breaker", but a setting on its own or after "with".
+    const isRemark = found.text === label || remarkStart.test(` ${label.slice(0, found.offset)}`);
+    return isRemark || !startsNoun(found, label);
+  });
+  return findAbsence(label) ?? setting ?? (statesAmount(withoutNegations(label)) ? undefined : findNumber(label));
+}
+
+/** @param from the position in the source of the text that was searched */
+export function warnAboutAbsorbed(
+  { text, offset, usage }: AbsorbedFact,
+  from: number,
+  owner: "name" | "label",
+): ParseWarning {
+  const effect = `“${text}” is only ${owner === "name" ? "part of the name" : "a label"}, and sets nothing.`;
+  const advice =
+    usage === undefined
+      ? `To keep it without this warning, put the ${owner} in quotes.`
+      : `Write ${usage}, or put the ${owner} in quotes.`;
+  return { at: { from: from + offset, to: from + offset + text.length }, text: `${effect} ${advice}` };
+}
+
+type NamedNode = Pick<ParsedNode, "name" | "isQuoted" | "typeText">;
+
+/**
+ * Drops the doubts about names that are known to be names: one mention has quotes or a type, as in "ticket pool
+ * (redis)", or the design already has the component.
+ */
+export function withoutSettledDoubts(
+  warnings: readonly ParseWarning[],
+  nodes: readonly NamedNode[],
+  exists: (name: string) => boolean,
+): readonly ParseWarning[] {
+  if (!warnings.some(({ doubtedName }) => doubtedName !== undefined)) return warnings;
+  const isDeclared = ({ name, isQuoted, typeText }: NamedNode): boolean =>
+    isQuoted || (typeText !== undefined && typeInParentheses(name, typeText.text) !== null);
+  const declared = new Set(nodes.filter(isDeclared).map(nameKeyOf));
+  const isSettled = (name: string): boolean => declared.has(nameKeyOf({ name })) || exists(name);
+  return warnings.filter(({ doubtedName }) => doubtedName === undefined || !isSettled(doubtedName));
+}
