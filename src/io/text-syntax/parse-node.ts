@@ -136,10 +136,9 @@ function isMeantAsRate(text: string, nameFrom: number, at: TextRange, amounts: A
   return bareRate.test(text.slice(at.from, at.to)) && isClientName(before);
 }
 
-/** A group's name, such as "Batch", describes its members, so it can be a setting's word. */
-function warnAboutName(name: string, from: number, isGroup: boolean): readonly ParseWarning[] {
+function warnAboutName(name: string, from: number): readonly ParseWarning[] {
   const amounts = findUnknownAmount(name, from, "it stays in the name");
-  const absorbed = amounts.length > 0 || isGroup ? undefined : findInName(name);
+  const absorbed = amounts.length > 0 ? undefined : findInName(name);
   if (absorbed === undefined) return amounts;
   const warning = warnAboutAbsorbed(absorbed, from, "name");
   return [remarkStart.test(name) ? warning : { ...warning, doubtedName: name }];
@@ -197,8 +196,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null, isNamed =
   const nameEndFrom = from + rawText.indexOf(nameEnd ?? "", rest);
   const count = before === null ? {} : { instances: before.instances };
   const amounts = locateFacts([leading.amounts, split.amounts].reduce(mergeAmounts, count), rawText, from);
-  const isGroup = text.charAt(cursor.offset) === "{";
-  const unknown = warnAboutName(rawText.slice(nameFrom, rest), from + nameFrom, isGroup);
+  const unknown = warnAboutName(rawText.slice(nameFrom, rest), from + nameFrom);
   const hasUnreadSchedule = !statesTraffic(amounts) && /\severy\s/i.test(rawText) && maySend(subjectOf(plain));
   return {
     component: {

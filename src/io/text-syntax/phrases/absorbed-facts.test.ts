@@ -32,6 +32,7 @@ describe("a fact in a name or label", () => {
     ["api -> stripe: circuit breaker", "circuit breaker", "“circuit breaker: true” after a colon"],
     ['api -> stripe: "charge" retried', "retried", "“3 retries” after a colon"],
     ["lb with sticky sessions -> api", "sticky sessions", "“sticky sessions: true” in parentheses"],
+    ["api -> mongo sharded by tenant", "sharded", "“4 shards” after the name"],
     ["api -> db pool 20", "pool", "name in quotes"],
     ["api -> stripe: 4 attempts", "4 attempts", "label in quotes"],
     ["api -> stripe: wait 30 x2", "wait 30", "label in quotes"],
@@ -53,6 +54,7 @@ describe("a fact in a name or label", () => {
   test.each([
     "API 2",
     "S3",
+    "X",
     "Shard 3",
     "Standby DB",
     "retry queue",

@@ -23,7 +23,7 @@ export const remarkStart: RegExp = /\s(?:with|as|has)\s/i;
 
 /** Returns true if a setting's word starts the name of a thing, as in "retry queue" and "batch importer". */
 function startsNoun({ offset }: SettingWord, text: string): boolean {
-  const rest = text.slice(offset);
+  const [rest = ""] = text.slice(offset).split(/\s(?:by|across|after|on)\s/i, 1);
   return recognizeName(rest).kind !== null || /^(?:\S+ ){1,2}\p{L}{4,}[eo]rs?$/u.test(rest);
 }
 
@@ -103,11 +103,11 @@ export function warnAboutAbsorbed(
   return { at: { from: from + offset, to: from + offset + text.length }, text: `${effect} ${advice}` };
 }
 
-type NamedNode = Pick<ParsedNode, "name" | "isQuoted" | "typeText">;
+type NamedNode = Pick<ParsedNode, "name" | "isQuoted" | "typeText"> & { readonly isGroup?: boolean };
 
 /**
- * Drops the doubts about names that are known to be names: one mention has quotes or a type, as in "ticket pool
- * (redis)", or the design already has the component.
+ * Drops the doubts about names that are known to be names: one mention has quotes, braces, or a type, as in
+ * "ticket pool (redis)", or the design already has the component.
  */
 export function withoutSettledDoubts(
   warnings: readonly ParseWarning[],
@@ -115,8 +115,8 @@ export function withoutSettledDoubts(
   exists: (name: string) => boolean,
 ): readonly ParseWarning[] {
   if (!warnings.some(({ doubtedName }) => doubtedName !== undefined)) return warnings;
-  const isDeclared = ({ name, isQuoted, typeText }: NamedNode): boolean =>
-    isQuoted || (typeText !== undefined && typeInParentheses(name, typeText.text) !== null);
+  const isDeclared = ({ name, isQuoted, isGroup, typeText }: NamedNode): boolean =>
+    isQuoted || isGroup === true || (typeText !== undefined && typeInParentheses(name, typeText.text) !== null);
   const declared = new Set(nodes.filter(isDeclared).map(nameKeyOf));
   const isSettled = (name: string): boolean => declared.has(nameKeyOf({ name })) || exists(name);
   return warnings.filter(({ doubtedName }) => doubtedName === undefined || !isSettled(doubtedName));

@@ -28,7 +28,7 @@ interface Term {
 const word = /[\p{L}\d_/.'’-]*[\p{L}\d]/gu;
 
 function stemOf(text: string): string {
-  return stem(singular(text.toLowerCase().replace(/ied$/, "y")));
+  return stem(singular(text.toLowerCase().replace(/ied$/, "y").replace(/ion$/, "e")));
 }
 
 const stemsOf = (text: string): readonly string[] => (text.match(word) ?? []).map(stemOf);
@@ -39,6 +39,11 @@ const ordinaryStems: ReadonlySet<string> = new Set(
     operation condition transaction weight handshake zone disk shard partition latency discount`,
   ),
 );
+
+/** "Shard" is a thing, but "sharded by" says how something is set up. */
+function isOrdinary(text: string, next: string): boolean {
+  return ordinaryStems.has(stemOf(text)) && !(/ed$/i.test(text) && /^(?:by|across)$/i.test(next));
+}
 
 function phraseTerm(phrase: PhraseWording, place: string): Term {
   const words = phrase.text.replace("#", "").replace(/^\s*(?:(?:on|as|in|of|via|not|a)\b\s*)+/, "");
@@ -57,7 +62,7 @@ const commonTerms: readonly Term[] = [
   ...callPhrases.map((phrase) => phraseTerm(phrase, "after a colon")),
   ...componentPhrases.map((phrase) => phraseTerm(phrase, "after the name")),
   ...edgeSettingFields.map((field) => fieldTerm(field, "after a colon")),
-].filter(({ stems }) => stems.length > 0);
+].filter(({ stems }) => stems.join("").length > 1);
 
 /** One-word titles, such as "Product" and "Model", say too little. */
 function termsOfType(name: string): readonly Term[] {
@@ -86,7 +91,7 @@ export function findSettingWords(text: string, subject?: string): readonly Setti
       text: text.slice(first.index, last.index + last[0].length),
       offset: first.index,
       usage,
-      isOrdinary: stems.length === 1 && ordinaryStems.has(stemOf(first[0])),
+      isOrdinary: stems.length === 1 && isOrdinary(first[0], words[start + 1]?.[0] ?? ""),
     };
   });
 }

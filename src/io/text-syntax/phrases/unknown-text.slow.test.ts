@@ -35,12 +35,15 @@ describe("a connection", () => {
     ["scan x5 in parallel ideally", { calls: 5, concurrentCalls: 5 }, "scan ideally"],
     ["on write failure", {}, "on write failure"],
     ["select (top 10%)", {}, "select (top 10%)"],
-    ["optional fields", {}, "optional fields"],
     ["on read replica", {}, "on read replica"],
-    ["idempotency key check", {}, "idempotency key check"],
     ["batches of 100 rows", {}, "batches of 100 rows"],
   ])("splits %j into settings and a label", (options, settings, label) => {
     expect(readCall(options)).toEqual({ nodeCount: 2, label, settings, warnings: [] });
+  });
+
+  test.each(["optional fields", "idempotency key check"])("keeps %j as a label, with a warning", (label) => {
+    const warnings = [expect.stringContaining("is only a label")];
+    expect(readCall(label)).toEqual({ nodeCount: 2, label, settings: {}, warnings });
   });
 
   test.each([
