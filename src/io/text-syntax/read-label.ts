@@ -35,7 +35,7 @@ interface LabelContext {
   readonly arrow: ArrowMeaning | null;
 }
 
-interface LabelPlace {
+interface LabelLocation {
   readonly at: TextRange;
   readonly source: string;
   /** A display-only connection has no settings that its label could be meant as. */
@@ -87,10 +87,10 @@ export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
     inQuotes === null ? decodeLineBreaks(split.label.replace(escaped, "$1$2")).trim() : inQuotes + afterQuotes;
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   const isOnConnection = arrow !== null || precedesArrow();
-  const place: LabelPlace = { at, source: text, isDisplayOnly: arrow === "shows" };
+  const location: LabelLocation = { at, source: text, isDisplayOnly: arrow === "shows" };
   const inLabel = isVerbatim
-    ? warnAboutWords(inQuotes === null ? "" : afterQuotes, place)
-    : warnAboutLabel(isOnConnection ? label : unquoted, place);
+    ? warnAboutUnapplied(inQuotes === null ? "" : afterQuotes, location)
+    : warnAboutLabel(isOnConnection ? label : unquoted, location);
   return {
     at,
     isOnConnection,
@@ -105,8 +105,8 @@ export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
 }
 
 /** Warns about text in a label that looks like a value, but sets nothing. */
-function warnAboutLabel(label: string, place: LabelPlace): readonly ParseWarning[] {
-  const { at } = place;
+function warnAboutLabel(label: string, location: LabelLocation): readonly ParseWarning[] {
+  const { at } = location;
   const rate = rateLimit.test(label) ? undefined : findRate(label);
   if (rate !== undefined) {
     const advice = "Write a connection's rate as in “api -> db: 40/s”, or put the label in quotes.";
@@ -114,15 +114,15 @@ function warnAboutLabel(label: string, place: LabelPlace): readonly ParseWarning
   }
   const counts = readsAndWrites.exec(label);
   if (counts !== null) return counts[5] === undefined ? [] : [warnAboutUnknown(counts[5], at)];
-  return warnAboutWords(label, place);
+  return warnAboutUnapplied(label, location);
 }
 
-function warnAboutWords(words: string, { at, source, isDisplayOnly }: LabelPlace): readonly ParseWarning[] {
+function warnAboutUnapplied(words: string, { at, source, isDisplayOnly }: LabelLocation): readonly ParseWarning[] {
   const value = findUnapplied(withoutNegations(words));
   if (value === undefined && isDisplayOnly) return [];
   const absorbed = value === undefined ? findInLabel(words) : { text: value };
   if (absorbed === undefined) return [];
-  // Options can stand between the label's words, so its offsets aren't the source's.
+  // Options can appear between the label's words, so its offsets aren't the source's.
   const offset = source.slice(at.from, at.to).indexOf(absorbed.text);
   const warning = warnAboutAbsorbed({ ...absorbed, offset }, at.from, "label");
   return [offset < 0 ? { ...warning, at } : warning];

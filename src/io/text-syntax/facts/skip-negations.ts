@@ -25,7 +25,7 @@ interface SkippedNegations {
 }
 
 /**
- * Removes the negations whose words would otherwise set a value or a type, as in "postgres (no multi-AZ)". Others stay
+ * Removes the negations that would otherwise set a value or a type, as in "postgres (no multi-AZ)". Others stay
  * in the name.
  * @param from the position of `text` in the source
  */

@@ -158,8 +158,8 @@ describe("any phrase of the syntax", () => {
   test("sets nothing on a component after a negation", () => {
     const name = fc.constantFrom("postgres", "redis", "kafka", "orders service x2");
     const form = fc.constantFrom(" #", " (#)", " with #", ", #");
-    const property = fc.property(name, form, negation, componentPhrase, (target, place, word, phrase) => {
-      expectNoEffect(`users 50/s -> api -> ${target}`, place.replace("#", `${word} ${phrase}`));
+    const property = fc.property(name, form, negation, componentPhrase, (target, position, word, phrase) => {
+      expectNoEffect(`users 50/s -> api -> ${target}`, position.replace("#", `${word} ${phrase}`));
     });
     fc.assert(property, options);
   });

@@ -45,16 +45,16 @@ function isOrdinary(text: string, next: string): boolean {
   return ordinaryStems.has(stemOf(text)) && !(/ed$/i.test(text) && /^(?:by|across)$/i.test(next));
 }
 
-function phraseTerm(phrase: PhraseWording, place: string): Term {
+function phraseTerm(phrase: PhraseWording, position: string): Term {
   const words = phrase.text.replace("#", "").replace(/^\s*(?:(?:on|as|in|of|via|not|a)\b\s*)+/, "");
-  return { stems: stemsOf(words), usage: `“${exampleOf(phrase)}” ${place}` };
+  return { stems: stemsOf(words), usage: `“${exampleOf(phrase)}” ${position}` };
 }
 
-function fieldTerm({ title, input }: PairField, place: string): Term {
+function fieldTerm({ title, input }: PairField, position: string): Term {
   const key = title.toLowerCase().replace(/ \(.*/, "");
   const value = input === "switch" ? "true" : "<value>";
   // On a connection, a connection pool is just "pool".
-  return { stems: stemsOf(key.replace(/^connection /, "")), usage: `“${key}: ${value}” ${place}` };
+  return { stems: stemsOf(key.replace(/^connection /, "")), usage: `“${key}: ${value}” ${position}` };
 }
 
 /** A phrase comes before the title of the same setting, because it's shorter to type. */
