@@ -6,13 +6,13 @@ import { withoutNegations } from "#src/core/util/negations.ts";
 import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
-import { warnAboutNegation } from "./facts/skip-negations.ts";
 import type { Amounts, ArrowMeaning, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
 import { findInLabel, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { extractOptions, findNegatedOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
 import { rateLimit } from "./phrases/call-phrases.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
+import { warnAboutNegation } from "./skip-negations.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
 import { findQuantity, findRate, markLostRate } from "./unknown-amount.ts";
 

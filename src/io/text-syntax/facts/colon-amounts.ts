@@ -1,10 +1,10 @@
 import { hasKeys } from "#src/core/util/collections.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "../parsed-text.ts";
 import type { ParsedLabel } from "../read-label.ts";
+import { skipNegations } from "../skip-negations.ts";
 import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
 import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
 import { skipFillers } from "./skip-fillers.ts";
-import { skipNegations } from "./skip-negations.ts";
 
 interface ColonAmounts {
   /** Null if the text is a note or a label. */

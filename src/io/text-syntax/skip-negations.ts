@@ -3,13 +3,13 @@ import { findKindByName, recognizeName } from "#src/analysis/inference/names/rec
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { findNegations, type Negation } from "#src/core/util/negations.ts";
-import type { ParseWarning } from "../parsed-text.ts";
-import { findSettingWords } from "../phrases/setting-words.ts";
-import { readAmounts } from "../read-amounts.ts";
-import { connector, wordEnds } from "../read-suffixes.ts";
-import { markLostRate } from "../unknown-amount.ts";
-import { maxScanLength, scanAmounts } from "./scan-amounts.ts";
-import { deploymentWord, subjectOf } from "./split-name.ts";
+import { maxScanLength, scanAmounts } from "./facts/scan-amounts.ts";
+import { deploymentWord, subjectOf } from "./facts/split-name.ts";
+import type { ParseWarning } from "./parsed-text.ts";
+import { findSettingWords } from "./phrases/setting-words.ts";
+import { readAmounts } from "./read-amounts.ts";
+import { connector, wordEnds } from "./read-suffixes.ts";
+import { markLostRate } from "./unknown-amount.ts";
 
 interface NegationContext {
   /** True if a name precedes the text, in quotes or before a comma. */
