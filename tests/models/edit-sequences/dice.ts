@@ -1,6 +1,6 @@
 import { seededRandom } from "../seeded-random.ts";
 
-interface Dice {
+export interface Dice {
   pick<T>(items: readonly T[]): T;
   shuffle<T>(items: readonly T[]): T[];
   chance(probability: number): boolean;

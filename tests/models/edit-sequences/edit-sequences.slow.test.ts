@@ -2,16 +2,15 @@
 // the traffic is what the user said.
 import { afterAll, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { bySize, range } from "#tests/support/sample-size.ts";
+import { listedDesignFile } from "./listed-design.ts";
 import { differenceOf, ratesOf } from "./measurements.ts";
-import { callsPerRequest, trueRates } from "./oracle.ts";
+import { trueRates } from "./oracle.ts";
 import { type Orders, ordered, planOf, withDetours } from "./plans.ts";
 import { closeEditors, properties } from "./properties.ts";
 import { shrink } from "./shrink.ts";
-import { auth, gateway, hitRatio, keyOf, systemOf } from "./systems.ts";
+import { systemOf } from "./systems.ts";
 
 const firstSeed = Number(process.env["PLIMSOLL_SEED"] ?? 1);
 const seedCount = Number(process.env["PLIMSOLL_SEQUENCES"] ?? bySize({ small: 8, full: 200 }));
@@ -20,28 +19,10 @@ const seeds = range(seedCount).map((index) => firstSeed + index);
 afterAll(closeEditors);
 
 test("0. Control: the oracle agrees with a design file that lists each journey's calls", () => {
-  for (const seed of seeds) {
+  // It's cheap, so even the small size has enough seeds for every shape.
+  for (const seed of new Set([...seeds, ...range(60)])) {
     const system = systemOf(seed);
-    const id = (name: string) => name.replaceAll(/[^a-z]+/gi, "-");
-    const journeys = system.journeys.map(({ name, client, service, operation, rate, own }) => {
-      const callsOf = (caller: string) =>
-        system.links.flatMap((link) => {
-          const isMade = caller === gateway ? [service, auth].includes(link.to) : callsPerRequest(link, operation) > 0;
-          const calls = own[link.to] ?? link.count;
-          return link.from === caller && isMade && calls > 0 ? { edge: id(keyOf(link)), calls } : [];
-        });
-      const route = [gateway, service].map((caller) => ({ caller, calls: callsOf(caller) }));
-      return { id: name, source: client, operation, ratePerSecond: rate, route };
-    });
-    const nodes = [...system.nodes].map(([name, kind]) => ({
-      id: id(name),
-      name,
-      kind: name === auth ? "authentication-service" : kind,
-      ...(kind === "cache" && { settings: { hitRatio } }),
-    }));
-    const edges = system.links.map((link) => ({ id: id(keyOf(link)), source: id(link.from), target: id(link.to) }));
-    const file = { ...JSON.parse(printDesignFile(emptyDesign("Known"))), nodes, edges, journeys };
-    const read = readDesignFile(JSON.stringify(file), kinds);
+    const read = readDesignFile(listedDesignFile(system), kinds);
     expect(read.ok ? differenceOf(ratesOf(read.value), trueRates(system)) : read.problem, `seed ${seed}`).toBeNull();
   }
 });

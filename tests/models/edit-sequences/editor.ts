@@ -1,7 +1,7 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
 import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
-import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
+import { type TrafficCell, type TrafficLine, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { setJourneyOperation, setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -15,15 +15,28 @@ import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.
 import { finishTracing, openForkOf, withForkAnswer, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
 import { createNode } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
+import { addEntity } from "#src/editor/shared/data-model/entity-editor.tsx";
+import { setUse } from "#src/editor/shared/data-model/journey-uses.tsx";
 import { applyCellRate, reportTotalChange } from "#src/editor/shared/journeys/apply-cell-rate.ts";
 import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
+import { runOnRow, selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import type { Trace } from "#src/editor/shared/journeys/trace-state.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { openEditableSession } from "#tests/support/editor/editable-session.ts";
-import { callsPerRequest } from "./oracle.ts";
+import { callsInJourney } from "./oracle.ts";
 import type { Plan, Step } from "./plans.ts";
-import { auth, gateway, hitRatio, type Known, keyOf, type Link, type System } from "./systems.ts";
+import {
+  type Arrow,
+  auth,
+  firstCopyOf,
+  gateway,
+  hitRatio,
+  type Known,
+  keyOf,
+  type Link,
+  type Operation,
+  type System,
+} from "./systems.ts";
 
 const changeJourney: Command<{ journeyId: string; fields: Partial<Journey> }> = (design, { journeyId, fields }) =>
   updateJourney(design, { journey: { ...(design.journeys.get(journeyId) as Journey), ...fields } });
@@ -71,7 +84,7 @@ export class Editor {
     return [...this.design.nodes.values()].find((node) => node.name === name)?.id ?? "";
   }
 
-  edge({ from, to }: Pick<Link, "from" | "to">): DesignEdge | undefined {
+  edge({ from, to }: Arrow): DesignEdge | undefined {
     const source = this.id(from);
     const target = this.id(to);
     return [...this.design.edges.values()].find((edge) => edge.source === source && edge.target === target);
@@ -81,9 +94,14 @@ export class Editor {
     return [...this.design.journeys.values()].find((journey) => journey.name === name);
   }
 
-  cell({ client, service, operation }: Known) {
+  cell(journey: Known): TrafficCell | undefined {
+    return this.lineOf(journey)?.cells[journey.operation];
+  }
+
+  private lineOf({ client, service }: Known): TrafficLine | undefined {
     const lines = trafficTableOf(this.design).find(({ source }) => source === this.id(client))?.lines;
-    return lines?.find((line) => line.service?.id === this.id(service))?.cells[operation];
+    const serviceId = this.id(firstCopyOf(this.system, service));
+    return lines?.find((line) => line.service?.copyIds.includes(serviceId));
   }
 
   rowId(journey: Known): string | null {
@@ -94,7 +112,8 @@ export class Editor {
   }
 
   private say(message: string | null): void {
-    if (message !== null && !message.startsWith("Set the route of")) this.said.push(message);
+    // These notices follow edits that work, so they don't tell the user that a fact was dropped.
+    if (message !== null && !/^(?:Set the route of|The guess for)/.test(message)) this.said.push(message);
   }
 
   /** Returns the IDs of the table's rows that have traffic. */
@@ -109,7 +128,7 @@ export class Editor {
     return this.note(`Name the row ${journeyId}: ${name}`);
   }
 
-  disconnect(link: Pick<Link, "from" | "to">): void {
+  disconnect(link: Arrow): void {
     this.run(removeItems, { ids: [this.edge(link)?.id ?? ""], children: "lift" });
     this.note(`Delete ${keyOf(link)}`);
   }
@@ -131,10 +150,10 @@ export class Editor {
   }
 
   attempt(step: Step): boolean {
-    if (step.do === "own count" && !this.done.some(({ id }) => id === step.needs[0])) return false;
+    if (!step.needs.every((need) => this.messages.has(need))) return false;
     if (step.undoes && this.design.nodes.size > 0) {
       const before = this.design;
-      const isOneStep = step.do !== "new journey" || step.by === "text";
+      const isOneStep = !["new journey", "mix"].includes(step.do) || step.by === "text";
       if (isOneStep && this.perform(step, 3) && this.design !== before) {
         this.session.undo();
         this.log.push("Undo");
@@ -166,20 +185,18 @@ export class Editor {
     return true;
   }
 
-  private clicksOf({ name, service, operation, own }: Known): readonly string[] {
-    const calls = this.system.links.filter(
-      (link) => link.from === service && this.edge(link) && (own[link.to] ?? callsPerRequest(link, operation)) > 0,
-    );
-    this.traced.set(
-      name,
-      calls.map(({ to }) => to),
-    );
-    return calls.map(({ to }) => to);
+  /** A user traces one copy of a service, and every shard that it calls. */
+  private clicksOf(journey: Known): readonly string[] {
+    const caller = firstCopyOf(this.system, journey.service);
+    const calls = this.system.links.filter((link) => link.from === caller && this.edge(link));
+    const targets = calls.flatMap((link) => (callsInJourney(link, journey) > 0 ? link.to : []));
+    this.traced.set(journey.name, targets);
+    return targets;
   }
 
   private trace(journey: Known, journeyId: string, clicksAuth: boolean): true {
     const checks = clicksAuth && this.edge({ from: gateway, to: auth }) ? [gateway, auth] : [];
-    const clicks = [...checks, journey.service, ...this.clicksOf(journey)];
+    const clicks = [...checks, firstCopyOf(this.system, journey.service), ...this.clicksOf(journey)];
     const start: Trace = { journeyId, sourceId: this.id(journey.client), calls: [], branchId: null };
     selectJourney(this.session, journeyId);
     const click = (trace: Trace, name: string) => {
@@ -197,6 +214,32 @@ export class Editor {
     this.run(command, { journey: { ...journey, ratePerSecond } });
     reportTotalChange(this.session, before, journey.source);
     return this.note(`Table: rate of ${journey.name} = ${ratePerSecond}`);
+  }
+
+  /** The inspector asks for a total first, and then has a field for the reads and one for the writes. */
+  private setMix(client: string, rates: Readonly<Record<Operation, number>>): true {
+    const source = this.id(client);
+    const find = (wanted: Operation): Journey | undefined =>
+      [...this.design.journeys.values()].find(
+        (each) => each.source === source && (each.operation ?? "read") === wanted,
+      );
+    this.run(setRate, { source, ratePerSecond: rates.read + rates.write });
+    for (const operation of ["read", "write"] as const) {
+      if (!find(operation) && rates[operation] > 0) addJourneyFrom(this.session, source);
+      const journey = find(operation);
+      if (journey) this.run(changeJourney, { journeyId: journey.id, fields: { ratePerSecond: rates[operation] } });
+    }
+    return this.note(`Inspector: ${client} reads ${rates.read}/s and writes ${rates.write}/s`);
+  }
+
+  private useEntity({ journey, by }: Extract<Step, { do: "uses" }>): boolean {
+    const { name, operation, entity } = journey;
+    if (by === "text" && this.named(journey)) return this.type(`journey "${name}": ${operation}s "${entity}"`);
+    const journeyId = this.rowId(journey);
+    if (journeyId === null) return false;
+    const entityId = [...this.design.entities.values()].find((each) => each.name === entity)?.id ?? "";
+    runOnRow(this.session, "Change data", setUse, { journeyId, entity: entityId, operation });
+    return this.note(`Table: ${journeyId} ${operation}s ${entity}`);
   }
 
   /** The inspector's Amount field and the rate on the canvas have the same handler. */
@@ -249,8 +292,22 @@ export class Editor {
         if (step.by === "text") return this.type(`"${step.name}" ${scaled(step.rate)}/s`);
         this.run(setRate, { source: this.id(step.name), ratePerSecond: scaled(step.rate) });
         return this.note(`Request rate of ${step.name} = ${scaled(step.rate)}`);
+      case "mix": {
+        const rates = { read: scaled(step.rates.read), write: scaled(step.rates.write) };
+        if (step.by === "text") return this.type(`"${step.name}" reads ${rates.read}/s writes ${rates.write}/s`);
+        return this.setMix(step.name, rates);
+      }
+      case "holds": {
+        if (step.by === "text") return this.type(`"${step.name}" holds "${step.entity}"`);
+        const added = addEntity(session, step.entity, this.id(step.name));
+        this.say(added.ok ? null : added.problem);
+        return this.note(`Inspector: ${step.name} holds ${step.entity}`);
+      }
+      case "uses":
+        return this.useEntity(step);
       case "rate": {
-        const { client, service, operation, rate } = step.journey;
+        const { client, operation, rate } = step.journey;
+        const service = firstCopyOf(this.system, step.journey.service);
         const named = this.named(step.journey);
         const cell = this.cell(step.journey);
         // A journey that isn't in its service's line has a line of its own.
@@ -262,7 +319,8 @@ export class Editor {
           return typeNumber((value) => `"${client}" ${phrase(value)} "${service}"`, rate);
         }
         if (cell === undefined) return false;
-        const args = { source: this.id(client), serviceId: this.id(service), operation, ratePerSecond: scaled(rate) };
+        const serviceId = this.lineOf(step.journey)?.service?.id ?? "";
+        const args = { source: this.id(client), serviceId, operation, ratePerSecond: scaled(rate) };
         this.say(applyCellRate(session, "Change rate", args));
         return this.note(`Table: ${client} to ${service}, ${operation}s = ${scaled(rate)}`);
       }
@@ -280,7 +338,8 @@ export class Editor {
         return true;
       }
       case "new journey": {
-        const { name, client, service, operation, rate } = step.journey;
+        const { name, client, operation, rate } = step.journey;
+        const service = firstCopyOf(this.system, step.journey.service);
         if (step.by === "text") {
           const calls = this.clicksOf(step.journey).map((target) => `\n  "${service}" -> "${target}"`);
           const header = (value: number) => `journey "${name}": ${operation}s ${value}/s`;

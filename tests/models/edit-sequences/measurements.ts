@@ -4,6 +4,7 @@ import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { memoize } from "#src/core/util/memoize.ts";
+import { sum } from "./oracle.ts";
 import { keyOf } from "./systems.ts";
 
 export const isNear = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-3 * Math.max(a, b) + 1e-4;
@@ -18,6 +19,11 @@ export function ratesOf(design: Design): ReadonlyMap<string, number> {
     rates.set(key, (rates.get(key) ?? 0) + (solved ? (solved.get(id) ?? 0) : Number.NaN));
   }
   return rates;
+}
+
+/** Returns the calls per second into these components. */
+export function arrivalsAt(rates: ReadonlyMap<string, number>, ...names: readonly string[]): number {
+  return sum([...rates].flatMap(([key, rate]) => (names.some((name) => key.endsWith(`-> ${name}`)) ? rate : [])));
 }
 
 export function differenceOf(first: ReadonlyMap<string, number>, second: ReadonlyMap<string, number>): string | null {

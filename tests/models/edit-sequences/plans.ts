@@ -1,6 +1,16 @@
-import { dice } from "./dice.ts";
+import { type Dice, dice } from "./dice.ts";
 import { sum, trueRates } from "./oracle.ts";
-import { auth, gateway, type Known, keyOf, type Link, type System } from "./systems.ts";
+import {
+  auth,
+  callsOf,
+  firstCopyOf,
+  type Known,
+  keyOf,
+  type Link,
+  type Operation,
+  pathOf,
+  type System,
+} from "./systems.ts";
 
 type Action =
   | { do: "add"; name: string; kind: string; by: "palette" | "text" }
@@ -10,6 +20,9 @@ type Action =
   | { do: "count"; link: Link; by: "canvas" | "inspector" | "text" }
   | { do: "call rate"; link: Link; rate: number; by: "canvas" | "inspector" | "text" }
   | { do: "total"; name: string; rate: number; by: "field" | "text" }
+  | { do: "mix"; name: string; rates: Readonly<Record<Operation, number>>; by: "inspector" | "text" }
+  | { do: "holds"; name: string; entity: string; by: "inspector" | "text" }
+  | { do: "uses"; journey: Known; by: "table" | "text" }
   | { do: "rate"; journey: Known; by: "table" | "text" }
   | { do: "name"; journey: Known; by: "table" }
   | { do: "trace"; journey: Known; clicksAuth: boolean; by: "canvas" }
@@ -24,24 +37,33 @@ export type Orders = readonly [Plan, Plan];
 
 const isDrawing = (step: Step) => step.do === "add" || step.do === "connect";
 
-/** With `isComplete`, the steps state the whole system. Otherwise, they leave some of it to guesses. */
-export function planOf(system: System, seed: number, isComplete: boolean): Plan {
-  const { pick, chance } = dice(seed + 1e6);
-  const typesText = chance(0.5);
-  const by = <const T extends string>(...controls: T[]) => (typesText && chance(0.4) ? "text" : pick(controls));
-  const states = () => isComplete || chance(0.6);
-  const steps: Step[] = [];
-  const push = (id: string, action: Action, needs: string[] = [], after: string[] = []) =>
-    steps.push({ ...action, id, needs, after });
-  const truth = trueRates(system);
+interface Planner extends Dice {
+  readonly system: System;
+  readonly isComplete: boolean;
+  readonly typesText: boolean;
+  /** Picks one of these controls, or the text pane. */
+  by<const Control extends string>(...controls: Control[]): Control | "text";
+  /** Decides whether the user states a fact. */
+  states(): boolean;
+  push(id: string, action: Action, needs?: string[], after?: string[]): void;
+}
+
+function planComponents({ system, by, states, push }: Planner): void {
   for (const [name, kind] of system.nodes) {
     push(name, { do: "add", name, kind, by: by("palette") });
     if (kind === "cache") push(`hit ${name}`, { do: "hit ratio", name, by: by("inspector") }, [name]);
+    const entity = system.links.find(({ to }) => to === name)?.entity;
+    if (entity && states()) push(`holds ${entity}`, { do: "holds", name, entity, by: by("inspector") }, [name]);
   }
+}
+
+function planConnections({ system, chance, by, states, push }: Planner): void {
+  const truth = trueRates(system);
   for (const [index, link] of system.links.entries()) {
     const key = keyOf(link);
     // The order of a service's connections is its call order, which is a fact.
-    const earlier = system.links.slice(0, index).filter(({ from }) => from === link.from && from !== gateway);
+    const isOrdered = system.nodes.get(link.from) === "service";
+    const earlier = system.links.slice(0, index).filter(({ from }) => isOrdered && from === link.from);
     push(key, { do: "connect", link, by: by("canvas") }, [link.from, link.to], earlier.map(keyOf));
     const lookup = link.cache ? [`${link.from} -> ${link.cache}`, `hit ${link.cache}`] : [];
     if (link.condition && states()) push(`if ${key}`, { do: "condition", link, by: by("inspector") }, [key, ...lookup]);
@@ -52,32 +74,68 @@ export function planOf(system: System, seed: number, isComplete: boolean): Plan 
       push(`n ${key}`, { do: "call rate", link, rate, by: control }, [key]);
     else push(`n ${key}`, { do: "count", link, by: control }, [key]);
   }
-  for (const [client] of [...system.nodes].filter(([, kind]) => kind === "client")) {
-    const journeys = system.journeys.filter((journey) => journey.client === client);
-    // In text, a block adds to the client's rate, so a client with blocks has no total.
-    const hasBlocks = typesText && chance(0.35);
-    const rate = sum(journeys.map((journey) => journey.rate)) * (isComplete ? 1 : 2);
-    if (!hasBlocks) push(`total ${client}`, { do: "total", name: client, rate, by: by("field") }, [client]);
-    for (const journey of journeys) {
-      const { name, service, own } = journey;
-      const path = [`${client} -> ${gateway}`, `${gateway} -> ${service}`, ...(hasBlocks ? [] : [`total ${client}`])];
-      const calls = system.links.filter(({ from, to }) => from === service || to === auth).map(keyOf);
-      const clicksAuth = chance(0.5);
-      const isNew = hasBlocks || chance(0.15);
-      if (isNew)
-        push(`path ${name}`, { do: "new journey", journey, clicksAuth, by: hasBlocks ? "text" : "+ Add" }, path, calls);
-      else if (!states()) continue;
-      else {
-        push(`rate ${name}`, { do: "rate", journey, by: by("table") }, path);
-        if (chance(0.4)) push(`name ${name}`, { do: "name", journey, by: "table" }, path);
-        if (Object.keys(own).length > 0 || chance(0.35))
-          push(`path ${name}`, { do: "trace", journey, clicksAuth, by: "canvas" }, path, calls);
-      }
-      for (const link of system.links.filter(({ to }) => own[to]))
-        push(`own ${name}`, { do: "own count", journey, link, by: "canvas" }, [`path ${name}`, keyOf(link)]);
-    }
+}
+
+function planClient(planner: Planner, name: string): void {
+  const { system, isComplete, typesText, chance, by, push } = planner;
+  const journeys = system.journeys.filter(({ client }) => client === name);
+  const sent = (operation: Operation): number =>
+    (isComplete ? 1 : 2) * sum(journeys.map((journey) => (journey.operation === operation ? journey.rate : 0)));
+  const rates = { read: sent("read"), write: sent("write") };
+  // In text, a block adds to the client's rate, so a client with blocks has no total.
+  const hasBlocks = typesText && chance(0.35);
+  const total: Action = chance(0.3)
+    ? { do: "mix", name, rates, by: by("inspector") }
+    : { do: "total", name, rate: rates.read + rates.write, by: by("field") };
+  if (!hasBlocks) push(`total ${name}`, total, [name]);
+  for (const journey of journeys) planJourney(planner, journey, hasBlocks);
+}
+
+function planJourney({ system, chance, by, states, push }: Planner, journey: Known, isBlock: boolean): void {
+  const { name, client, service, own, entity } = journey;
+  const path = [...pathOf(system, journey).map(keyOf), ...(isBlock ? [] : [`total ${client}`])];
+  const differs = Object.keys(own).length > 0;
+  // Other copies can be drawn after the trace, unless the journey must differ from their connections.
+  const drawn = callsOf(system, service).filter(({ from }) => differs || from === firstCopyOf(system, service));
+  const entries = system.links.filter((link) => link.to === auth || (differs && link.service === service));
+  const calls = [...drawn, ...entries].map(keyOf);
+  const clicksAuth = chance(0.5);
+  const isNew = isBlock || chance(0.15);
+  if (isNew)
+    push(`path ${name}`, { do: "new journey", journey, clicksAuth, by: isBlock ? "text" : "+ Add" }, path, calls);
+  else if (!states()) return;
+  else {
+    push(`rate ${name}`, { do: "rate", journey, by: by("table") }, path);
+    if (chance(0.4)) push(`name ${name}`, { do: "name", journey, by: "table" }, path);
+    if (differs || chance(0.35)) push(`path ${name}`, { do: "trace", journey, clicksAuth, by: "canvas" }, path, calls);
   }
-  return steps;
+  if (entity !== undefined && states())
+    push(`uses ${name}`, { do: "uses", journey, by: by("table") }, [
+      `holds ${entity}`,
+      ...(isNew ? [`path ${name}`] : path),
+    ]);
+  for (const link of system.links.filter(({ to }) => own[to]))
+    push(`own ${name} ${link.from}`, { do: "own count", journey, link, by: "canvas" }, [`path ${name}`, keyOf(link)]);
+}
+
+/** With `isComplete`, the steps state the whole system. Otherwise, they leave some of it to guesses. */
+export function planOf(system: System, seed: number, isComplete: boolean): Plan {
+  const random = dice(seed + 1e6);
+  const typesText = random.chance(0.5);
+  const steps: Step[] = [];
+  const planner: Planner = {
+    ...random,
+    system,
+    isComplete,
+    typesText,
+    by: (...controls) => (typesText && random.chance(0.4) ? "text" : random.pick(controls)),
+    states: () => isComplete || random.chance(0.6),
+    push: (id, action, needs = [], after = []) => steps.push({ ...action, id, needs, after }),
+  };
+  planComponents(planner);
+  planConnections(planner);
+  for (const [name, kind] of system.nodes) if (kind === "client") planClient(planner, name);
+  return steps.filter(({ needs }) => needs.every((need) => steps.some(({ id }) => id === need)));
 }
 
 /** Any order that a user could follow. Even seeds finish the drawing first. */

@@ -7,11 +7,11 @@ import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { dice } from "./dice.ts";
 import { Editor } from "./editor.ts";
-import { differenceOf, isNear, ratesOf, resultsOf, shown } from "./measurements.ts";
+import { arrivalsAt, differenceOf, isNear, ratesOf, resultsOf, shown } from "./measurements.ts";
 import { trueRates } from "./oracle.ts";
 import type { Orders, Plan, Step } from "./plans.ts";
 import { brokenFacts } from "./stated-facts.ts";
-import { gateway, keyOf, type Link, type System } from "./systems.ts";
+import { copiesOf, keyOf, type Link, pathOf, type System } from "./systems.ts";
 
 export interface Failure {
   readonly text: string;
@@ -47,10 +47,14 @@ function changeBy(editor: Editor, edit: () => void, measure = resultsOf): string
 const failure = (text: string | null | undefined, ...editors: Editor[]): Failure | null =>
   text ? { text, log: editors.flatMap(({ log }, index) => (index > 0 ? ["--- versus ---", ...log] : log)) } : null;
 
-/** Naming a row or tracing it states its guessed rate, so a comparable plan also types that rate. */
+/** Naming a row, tracing it, or giving it an entity states its guessed rate, so a comparable plan also types that rate. */
 const statesRates = (plan: Plan) =>
   plan.every(
-    (step) => !["name", "trace"].includes(step.do) || plan.some(({ id }) => id === step.id.replace(/^\w+/, "rate")),
+    (step) =>
+      !["name", "trace", "uses"].includes(step.do) ||
+      plan.some(
+        (other) => ["rate", "new journey"].includes(other.do) && other.id.split(" ")[1] === step.id.split(" ")[1],
+      ),
   );
 
 function sameRates(system: System, first: Plan, second: Plan): Failure | null | undefined {
@@ -70,8 +74,8 @@ function factsHold(system: System, [plan]: readonly Plan[]): Failure | null {
 function drawConnection(system: System, plan: Plan, seed: number) {
   const editor = enter(system, plan).reopen();
   const { pick } = dice(seed + 4e6);
-  const from = pick(system.journeys).service;
-  if (!((ratesOf(editor.design).get(`${gateway} -> ${from}`) ?? 0) > 0)) return null;
+  const from = pick(copiesOf(system, pick(system.journeys).service));
+  if (!(arrivalsAt(ratesOf(editor.design), from) > 0)) return null;
   const [to, kind] = pick([
     ["Ledger DB", "relational-database"],
     ["Audit queue", "queue"],
@@ -148,8 +152,8 @@ export const properties: readonly Property[] = [
       const target = { client, service: system.nodes.has("Archive") ? "Archive" : service };
       const journey = { ...target, name: "Idle", operation: pick(["read", "write"] as const), rate: 0, own: {} };
       const rates = ratesOf(editor.design);
-      if (!((rates.get(`${journey.client} -> ${gateway}`) ?? 0) > 0) || !rates.has(`${gateway} -> ${journey.service}`))
-        return undefined;
+      const path = pathOf(system, journey).map(keyOf);
+      if (!((rates.get(path[0] ?? "") ?? 0) > 0) || !path.every((key) => rates.has(key))) return undefined;
       const step: Step = {
         id: "idle",
         needs: [],
@@ -201,7 +205,7 @@ export const properties: readonly Property[] = [
       editor.attempt({ ...common, id: "always", do: "condition", link, by: "inspector" });
       const rates = ratesOf(editor.design);
       const actual = rates.get(keyOf(link)) ?? 0;
-      const wanted = rates.get(`${gateway} -> ${link.from}`) ?? 0;
+      const wanted = arrivalsAt(rates, link.from);
       return failure(
         isNear(actual, wanted) ? null : `${keyOf(link)} is ${shown(actual)}/s, not ${shown(wanted)}/s`,
         editor,
@@ -213,8 +217,12 @@ export const properties: readonly Property[] = [
     isComplete: true,
     check(system, [plan], seed) {
       const editor = enter(system, plan).reopen();
-      const from = dice(seed + 7e6).pick(system.journeys).service;
-      const to = `${from} DB`;
+      // A replica or an entity would keep some of the queue's requests from the store.
+      const stores = system.links.filter(
+        ({ to, condition = "" }) => to.endsWith(" DB") && ["always", "miss"].includes(condition),
+      );
+      if (stores.length === 0) return undefined;
+      const { from, to } = dice(seed + 7e6).pick(stores);
       if (!((ratesOf(editor.design).get(keyOf({ from, to })) ?? 0) > 0)) return undefined;
       const common = { needs: [], after: [] };
       editor.propose(() => {
@@ -230,7 +238,7 @@ export const properties: readonly Property[] = [
       });
       const rates = ratesOf(editor.design);
       const actual = rates.get(`Drain -> ${to}`) ?? 0;
-      const wanted = rates.get(`${gateway} -> ${from}`) ?? 0;
+      const wanted = arrivalsAt(rates, from);
       return failure(
         isNear(actual, wanted) ? null : `Drain -> ${to} is ${shown(actual)}/s, not ${shown(wanted)}/s`,
         editor,

@@ -19,7 +19,10 @@ export function shrink(check: (orders: Orders) => Failure | null | undefined, st
       (step) => !((gone.has(step.id) || step.needs.some((need) => gone.has(need))) && gone.add(step.id)),
     );
   };
-  const mouse = { add: "palette", connect: "canvas", total: "field", rate: "table" } as Record<string, string>;
+  const mouse = { add: "palette", connect: "canvas", total: "field", rate: "table", uses: "table" } as Record<
+    string,
+    string
+  >;
   const simpler = (id: string) => (plan: Plan) =>
     plan.map((step) =>
       step.id === id && step.by === "text" && step.do !== "new journey"

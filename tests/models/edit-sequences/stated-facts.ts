@@ -1,14 +1,24 @@
 import { trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import type { Editor } from "./editor.ts";
-import { isNear, ratesOf, shown } from "./measurements.ts";
-import { callsPerRequest, sum } from "./oracle.ts";
+import { arrivalsAt, isNear, ratesOf, shown } from "./measurements.ts";
+import { callsInJourney, callsPerRequest, sum } from "./oracle.ts";
 import type { Step } from "./plans.ts";
-import { gateway, type Known, keyOf, type Link } from "./systems.ts";
+import {
+  type Arrow,
+  callsOf,
+  copiesOf,
+  firstCopyOf,
+  type Known,
+  keyOf,
+  type Link,
+  type Operation,
+  pathOf,
+} from "./systems.ts";
 
 /** Returns the stated facts that don't hold. Each check uses the actual traffic of the caller, so it's local. */
 export function brokenFacts(editor: Editor): readonly { step: Step; text: string; isTold: boolean }[] {
-  const { design, done } = editor;
+  const { system, design, done } = editor;
   const totals = ratesOf(design);
   const flows = [...design.journeys.values()].map((journey) => {
     const alone = [...design.journeys].map(([id, each]) => {
@@ -16,20 +26,43 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
       return [id, { ...each, ratePerSecond }] as const;
     });
     const rates = ratesOf({ ...design, journeys: new Map(alone) });
-    const into = (name: string) => sum([...rates].flatMap(([key, rate]) => (key.endsWith(`-> ${name}`) ? rate : [])));
-    const known = editor.system.journeys.find(
-      (each) => editor.traced.has(each.name) && editor.rowId(each) === journey.id,
-    );
-    return { journey, known, into, on: (link: Pick<Link, "from" | "to">) => rates.get(keyOf(link)) ?? 0 };
+    const into = (...names: readonly string[]) => arrivalsAt(rates, ...names);
+    const known = system.journeys.find((each) => editor.traced.has(each.name) && editor.rowId(each) === journey.id);
+    return { journey, known, into, on: (link: Arrow) => rates.get(keyOf(link)) ?? 0 };
   });
   const has = (id: string) => done.find((step) => step.id === id);
   const compare = (what: string, actual: number, wanted: number) =>
     isNear(actual, wanted) ? [] : [`${what} is ${shown(actual)}/s, not ${shown(wanted)}/s`];
 
+  const flowOf = (known: Known) => flows.find(({ journey }) => journey.id === editor.rowId(known)?.split("/")[0]);
+
   function checkRate(known: Known): string[] {
-    const id = editor.rowId(known)?.split("/")[0];
-    const actual = flows.find(({ journey }) => journey.id === id)?.on({ from: gateway, to: known.service }) ?? 0;
+    const actual = flowOf(known)?.into(...copiesOf(system, known.service)) ?? 0;
     return compare(`${known.client} to ${known.service} ${known.operation}s`, actual, known.rate);
+  }
+
+  /** Checks that a journey reaches the store that holds its entity, and no store that holds only another one. */
+  function checkUse(known: Known): string[] {
+    const flow = flowOf(known);
+    if (flow === undefined) return [`The ${known.service} ${known.operation}s aren't in the table`];
+    const stores = callsOf(system, known.service).filter((link) => has(`holds ${link.entity}`) && has(keyOf(link)));
+    return stores.flatMap((link) =>
+      compare(`Its ${keyOf(link)}`, flow.on(link), flow.into(link.from) * callsInJourney(link, known)),
+    );
+  }
+
+  /** Checks what a client sends with these operations. */
+  function checkTotal(client: string, operations: readonly Operation[], wanted: number): string[] {
+    const sent = [...design.journeys.values()].filter(
+      ({ source, operation = "read" }) => source === editor.id(client) && operations.includes(operation),
+    );
+    const total = sum(sent.map((journey) => journeyRatePerSecond(design, journey)));
+    // A row that becomes a journey at a guessed rate keeps it, and that can exceed the total.
+    const isOpen = ({ name }: Known) =>
+      (has(`name ${name}`) ?? has(`uses ${name}`) ?? has(`path ${name}`)) &&
+      has(`path ${name}`)?.do !== "new journey" &&
+      !has(`rate ${name}`);
+    return system.journeys.some(isOpen) ? [] : compare(`The total of ${client} (${operations})`, total, wanted);
   }
 
   function checkPath(known: Known): string[] {
@@ -37,12 +70,16 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
     if (flow === undefined) return [`The traced ${known.service} ${known.operation}s aren't in the table`];
     const rate = journeyRatePerSecond(design, flow.journey);
     const clicks = editor.traced.get(known.name) ?? [];
-    const calls = editor.system.links.filter((link) => link.from === known.service && clicks.length > 0);
+    const calls = callsOf(system, known.service).filter((link) => clicks.length > 0 && has(keyOf(link)));
+    const routers = pathOf(system, known).slice(0, -1);
+    // A connection that's drawn after the trace follows its own settings.
+    const traceIndex = done.findIndex(({ id }) => id === `path ${known.name}`);
+    const earlier = calls.filter((link) => done.findIndex(({ id }) => id === keyOf(link)) < traceIndex);
     return [
-      ...compare("Its traffic into Gateway", flow.into(gateway), rate),
-      ...compare(`Its traffic into ${known.service}`, flow.into(known.service), rate),
-      ...calls.flatMap((link) =>
-        rate > 0 && flow.on(link) > 0 !== clicks.includes(link.to)
+      ...routers.flatMap(({ to }) => compare(`Its traffic into ${to}`, flow.into(to), rate)),
+      ...compare(`Its traffic into ${known.service}`, flow.into(...copiesOf(system, known.service)), rate),
+      ...earlier.flatMap((link) =>
+        flow.into(link.from) > 0 && flow.on(link) > 0 !== clicks.includes(link.to)
           ? `Its ${keyOf(link)} is ${shown(flow.on(link))}/s`
           : [],
       ),
@@ -55,10 +92,12 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
     const condition = has(`if ${keyOf(link)}`) && link.condition;
     // A miss depends on the lookup, which is a guess unless it's stated too.
     if (condition === "miss" && !has(`if ${link.from} -> ${link.cache}`)) return [];
+    const set = system.links.filter((each) => each.from === link.from && each.members !== undefined);
+    const members = link.members === undefined ? 1 : set.filter((each) => has(keyOf(each))).length;
     return flows.flatMap(({ journey: { name, operation = "read" }, known, into, on }) => {
       if (known && link.to in known.own) return [];
       const perRequest = callsPerRequest(
-        { condition: condition ?? "always", count: amount ? link.count : 1 },
+        { condition: condition ?? "always", count: amount ? link.count : 1, members },
         operation,
       );
       const wanted = into(link.from) * perRequest;
@@ -73,14 +112,15 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
 
   function check(step: Step): string[] {
     switch (step.do) {
-      case "total": {
-        const sent = flows.flatMap(({ journey }) => (journey.source === editor.id(step.name) ? journey : []));
-        const total = sum(sent.map((journey) => journeyRatePerSecond(design, journey)));
-        // A row that's named or traced at a guessed rate keeps it, and that can exceed the total.
-        const isOpen = ({ name }: Known) =>
-          (has(`name ${name}`) ?? has(`path ${name}`)?.do === "trace") && !has(`rate ${name}`);
-        return editor.system.journeys.some(isOpen) ? [] : compare(`The total of ${step.name}`, total, step.rate);
-      }
+      case "total":
+        return checkTotal(step.name, ["read", "write"], step.rate);
+      case "mix":
+        return [
+          ...checkTotal(step.name, ["read"], step.rates.read),
+          ...checkTotal(step.name, ["write"], step.rates.write),
+        ];
+      case "uses":
+        return checkUse(step.journey);
       case "rate":
         return checkRate(step.journey);
       case "trace":
@@ -112,7 +152,11 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
     )
       return true;
     const names =
-      "link" in step ? [step.link.to] : "journey" in step ? [step.journey.client, step.journey.service] : [];
+      "link" in step
+        ? [step.link.to]
+        : "journey" in step
+          ? [step.journey.client, firstCopyOf(system, step.journey.service)]
+          : [];
     const ids = [...names, ...("name" in step ? [step.name] : [])].map((name) => editor.id(name));
     const edgeId = "link" in step ? editor.edge(step.link)?.id : undefined;
     return warnings.some(({ nodes, edges }) => nodes.some((id) => ids.includes(id)) || edges.includes(edgeId ?? ""));

@@ -1,0 +1,45 @@
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { auth, hitRatio, type Known, keyOf, type Link, type System } from "./systems.ts";
+
+const idOf = (name: string): string => name.replaceAll(/[^a-z\d]+/gi, "-");
+
+/** Lists which calls a caller makes. The product works out the misses, a router's split, and the replication. */
+function listedCalls(system: System, journey: Known, caller: string): readonly object[] {
+  const isRouter = system.nodes.get(caller) !== "service";
+  const isMade = ({ condition, service = journey.service, entity = journey.entity, to }: Link): boolean =>
+    service === journey.service &&
+    entity === journey.entity &&
+    condition !== (journey.operation === "read" ? "write" : "read") &&
+    journey.own[to] !== 0;
+  const links = system.links.filter((link) => link.from === caller && isMade(link));
+  return links.map((link) => {
+    const share = isRouter ? 1 : 1 / (link.members ?? 1);
+    return { edge: idOf(keyOf(link)), calls: share * (journey.own[link.to] ?? link.count) };
+  });
+}
+
+/** Writes a system as a design file in which each journey lists its calls, so that it needs no edit or guess. */
+export function listedDesignFile(system: System): string {
+  const kinds = ["load-balancer", "api-gateway", "service"];
+  const callers = [...system.nodes].flatMap(([name, kind]) => (kinds.includes(kind) ? name : []));
+  const journeys = system.journeys.map((journey) => {
+    const { name, client, operation, rate } = journey;
+    const lists = callers.map((caller) => ({ caller: idOf(caller), calls: listedCalls(system, journey, caller) }));
+    const route = lists.filter(({ calls }) => calls.length > 0);
+    return { id: name, source: client, operation, ratePerSecond: rate, route };
+  });
+  const nodes = [...system.nodes].map(([name, kind]) => ({
+    id: idOf(name),
+    name,
+    kind: name === auth ? "authentication-service" : kind,
+    ...(kind === "cache" && { settings: { hitRatio } }),
+  }));
+  const edges = system.links.map((link) => ({
+    id: idOf(keyOf(link)),
+    source: idOf(link.from),
+    target: idOf(link.to),
+    ...(link.service !== undefined && { settings: { targetGroup: link.service } }),
+  }));
+  return JSON.stringify({ ...JSON.parse(printDesignFile(emptyDesign("Known"))), nodes, edges, journeys });
+}
