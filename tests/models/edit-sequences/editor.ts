@@ -9,6 +9,7 @@ import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-co
 import type { Command, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
 import { applyRate } from "#src/editor/canvas/journey/edit-rate.ts";
 import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.ts";
@@ -216,19 +217,22 @@ export class Editor {
     return this.note(`Table: rate of ${journey.name} = ${ratePerSecond}`);
   }
 
-  /** The inspector asks for a total first, and then has a field for the reads and one for the writes. */
-  private setMix(client: string, rates: Readonly<Record<Operation, number>>): true {
+  private setTotal(client: string, ratePerSecond: number): true {
+    this.run(setRate, { source: this.id(client), ratePerSecond });
+    return this.note(`Request rate of ${client} = ${ratePerSecond}`);
+  }
+
+  /** The inspector has fields for reads and writes only once it has guessed both. A lone field is the total. */
+  private setMix(client: string, rates: Readonly<Record<Operation, number>>, by: string): true {
     const source = this.id(client);
-    const find = (wanted: Operation): Journey | undefined =>
-      [...this.design.journeys.values()].find(
-        (each) => each.source === source && (each.operation ?? "read") === wanted,
-      );
-    this.run(setRate, { source, ratePerSecond: rates.read + rates.write });
-    for (const operation of ["read", "write"] as const) {
-      if (!find(operation) && rates[operation] > 0) addJourneyFrom(this.session, source);
-      const journey = find(operation);
-      if (journey) this.run(changeJourney, { journeyId: journey.id, fields: { ratePerSecond: rates[operation] } });
-    }
+    if (by === "inspector") this.setTotal(client, rates.read + rates.write);
+    const fields = journeysFrom(this.design, source);
+    if (by === "text" || fields.length < 2)
+      return this.type(`"${client}" reads ${rates.read}/s writes ${rates.write}/s`);
+    for (const { id, operation = "read" } of fields)
+      this.run(updateJourney, {
+        journey: { ...(this.design.journeys.get(id) as Journey), ratePerSecond: rates[operation] },
+      });
     return this.note(`Inspector: ${client} reads ${rates.read}/s and writes ${rates.write}/s`);
   }
 
@@ -290,13 +294,9 @@ export class Editor {
       }
       case "total":
         if (step.by === "text") return this.type(`"${step.name}" ${scaled(step.rate)}/s`);
-        this.run(setRate, { source: this.id(step.name), ratePerSecond: scaled(step.rate) });
-        return this.note(`Request rate of ${step.name} = ${scaled(step.rate)}`);
-      case "mix": {
-        const rates = { read: scaled(step.rates.read), write: scaled(step.rates.write) };
-        if (step.by === "text") return this.type(`"${step.name}" reads ${rates.read}/s writes ${rates.write}/s`);
-        return this.setMix(step.name, rates);
-      }
+        return this.setTotal(step.name, scaled(step.rate));
+      case "mix":
+        return this.setMix(step.name, { read: scaled(step.rates.read), write: scaled(step.rates.write) }, step.by);
       case "holds": {
         if (step.by === "text") return this.type(`"${step.name}" holds "${step.entity}"`);
         const added = addEntity(session, step.entity, this.id(step.name));
