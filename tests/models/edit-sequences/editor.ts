@@ -29,6 +29,7 @@ import type { Plan, Step } from "./plans.ts";
 import {
   type Arrow,
   auth,
+  callsOf,
   firstCopyOf,
   gateway,
   hitRatio,
@@ -186,13 +187,36 @@ export class Editor {
     return true;
   }
 
-  /** A user traces one copy of a service, and every shard that it calls. */
+  /** Returns the drawn connections that a journey takes from its service, and records their targets as its path. */
+  private statePath(journey: Known): readonly Link[] {
+    const calls = callsOf(this.system, journey.service).filter(
+      (link) => this.edge(link) && callsInJourney(link, journey) > 0,
+    );
+    const targets = calls.map(({ to }) => to);
+    this.traced.set(journey.name, targets);
+    return calls;
+  }
+
+  /** One click stands for a set, because a click on a second member adds a second call. */
   private clicksOf(journey: Known): readonly string[] {
     const caller = firstCopyOf(this.system, journey.service);
-    const calls = this.system.links.filter((link) => link.from === caller && this.edge(link));
-    const targets = calls.flatMap((link) => (callsInJourney(link, journey) > 0 ? link.to : []));
-    this.traced.set(journey.name, targets);
-    return targets;
+    const calls = this.statePath(journey).filter(({ from }) => from === caller);
+    const shards = calls.filter(({ members }) => members !== undefined);
+    return calls.flatMap((link) => (shards.indexOf(link) > 0 ? [] : link.to));
+  }
+
+  /** A block lists the calls of each copy that's completely drawn, and each shard with its share. */
+  private blockOf(journey: Known): string {
+    const first = firstCopyOf(this.system, journey.service);
+    const isReady = (name: string) => this.system.links.every((link) => link.from !== name || this.edge(link));
+    const calls = this.statePath(journey).filter(({ from }) => from === first || isReady(from));
+    const lines = calls.map(({ from, to, members, cache }) => {
+      const shards = calls.filter((each) => each.from === from && each.members !== undefined);
+      const share = `: ${100 / shards.length}%${cache && journey.operation === "read" ? ", on miss" : ""}`;
+      return `"${from}" -> "${to}"${members === undefined ? "" : share}`;
+    });
+    const entry = `"${journey.client}" -> "${first}"`;
+    return `{\n  ${[entry, ...lines].join("\n  ")}\n}`;
   }
 
   private trace(journey: Known, journeyId: string, clicksAuth: boolean): true {
@@ -313,8 +337,8 @@ export class Editor {
         // A journey that isn't in its service's line has a line of its own.
         const own = this.design.journeys.get(this.rowId(step.journey) ?? "");
         if (own && (named || cell?.id !== own.id)) return this.setJourneyRate(own, scaled(rate));
-        // A traced row is a journey block in the text, so this statement would be about other requests.
-        if (step.by === "text" && !this.traced.has(step.journey.name)) {
+        // A row that became a journey is a block in the text, so this statement would be about other requests.
+        if (step.by === "text" && !cell?.journey?.route) {
           const phrase = (value: number) => (operation === "read" ? `reads ${value}/s from` : `writes ${value}/s to`);
           return typeNumber((value) => `"${client}" ${phrase(value)} "${service}"`, rate);
         }
@@ -339,12 +363,10 @@ export class Editor {
       }
       case "new journey": {
         const { name, client, operation, rate } = step.journey;
-        const service = firstCopyOf(this.system, step.journey.service);
         if (step.by === "text") {
-          const calls = this.clicksOf(step.journey).map((target) => `\n  "${service}" -> "${target}"`);
           const header = (value: number) => `journey "${name}": ${operation}s ${value}/s`;
           if (typo !== undefined && this.named(step.journey)) return typeNumber(header, rate);
-          return this.type(`${header(scaled(rate))} {\n  "${client}" -> "${service}"${calls.join("")}\n}`);
+          return this.type(`${header(scaled(rate))} ${this.blockOf(step.journey)}`);
         }
         const existing = this.named(step.journey);
         if (existing) return this.setJourneyRate(existing, scaled(rate));

@@ -91,13 +91,18 @@ function planClient(planner: Planner, name: string): void {
   for (const journey of journeys) planJourney(planner, journey, hasBlocks);
 }
 
-function planJourney({ system, chance, by, states, push }: Planner, journey: Known, isBlock: boolean): void {
+function planJourney(
+  { system, isComplete, chance, by, states, push }: Planner,
+  journey: Known,
+  isBlock: boolean,
+): void {
   const { name, client, service, own, entity } = journey;
   const path = [...pathOf(system, journey).map(keyOf), ...(isBlock ? [] : [`total ${client}`])];
   const differs = Object.keys(own).length > 0;
-  // Other copies can be drawn after the trace, unless the journey must differ from their connections.
-  const drawn = callsOf(system, service).filter(({ from }) => differs || from === firstCopyOf(system, service));
-  const entries = system.links.filter((link) => link.to === auth || (differs && link.service === service));
+  // A copy that's drawn after the trace follows its connections, which is the same only if they state the path.
+  const isOpen = isComplete && !differs;
+  const drawn = callsOf(system, service).filter(({ from }) => !isOpen || from === firstCopyOf(system, service));
+  const entries = system.links.filter((link) => link.to === auth || (!isOpen && link.service === service));
   const calls = [...drawn, ...entries].map(keyOf);
   const clicksAuth = chance(0.5);
   const isNew = isBlock || chance(0.15);

@@ -72,9 +72,11 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
     const clicks = editor.traced.get(known.name) ?? [];
     const calls = callsOf(system, known.service).filter((link) => clicks.length > 0 && has(keyOf(link)));
     const routers = pathOf(system, known).slice(0, -1);
-    // A connection that's drawn after the trace follows its own settings.
-    const traceIndex = done.findIndex(({ id }) => id === `path ${known.name}`);
-    const earlier = calls.filter((link) => done.findIndex(({ id }) => id === keyOf(link)) < traceIndex);
+    // A copy that's completed after the trace follows its own connections.
+    const indexOf = (id: string): number => done.findIndex((step) => step.id === id);
+    const isLate = (link: Link): boolean => indexOf(keyOf(link)) > indexOf(`path ${known.name}`);
+    const late = [...calls.filter(isLate).map(({ from }) => from), ...system.links.filter(isLate).map(({ to }) => to)];
+    const earlier = calls.filter(({ from }) => !late.includes(from));
     return [
       ...routers.flatMap(({ to }) => compare(`Its traffic into ${to}`, flow.into(to), rate)),
       ...compare(`Its traffic into ${known.service}`, flow.into(...copiesOf(system, known.service)), rate),
