@@ -1,6 +1,5 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
-import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
 import { type TrafficCell, type TrafficLine, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { setJourneyOperation, setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
@@ -8,7 +7,6 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
 import { applyRate } from "#src/editor/canvas/journey/edit-rate.ts";
@@ -18,7 +16,7 @@ import { createNode } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { addEntity } from "#src/editor/shared/data-model/entity-editor.tsx";
 import { setUse } from "#src/editor/shared/data-model/journey-uses.tsx";
-import { applyCellRate, reportTotalChange } from "#src/editor/shared/journeys/apply-cell-rate.ts";
+import { applyCellRate } from "#src/editor/shared/journeys/apply-cell-rate.ts";
 import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { runOnRow, selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import type { Trace } from "#src/editor/shared/journeys/trace-state.ts";
@@ -234,10 +232,7 @@ export class Editor {
   }
 
   private setJourneyRate(journey: Journey, ratePerSecond: number): true {
-    const before = this.design;
-    const command = isGuessed(journey, "operation") ? updateJourney : updateJourneyWithinTotal;
-    this.run(command, { journey: { ...journey, ratePerSecond } });
-    reportTotalChange(this.session, before, journey.source);
+    this.run(updateJourney, { journey: { ...journey, ratePerSecond } });
     return this.note(`Table: rate of ${journey.name} = ${ratePerSecond}`);
   }
 
