@@ -9,7 +9,6 @@ import type { Command, Design, DesignEdge, Journey } from "#src/core/design/docu
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
-import { applyRate } from "#src/editor/canvas/journey/edit-rate.ts";
 import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.ts";
 import { finishTracing, openForkOf, withForkAnswer, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
 import { createNode } from "#src/editor/shared/components/node-creation.ts";
@@ -17,6 +16,7 @@ import { renameKeepingProduct } from "#src/editor/shared/components/product-comm
 import { addEntity } from "#src/editor/shared/data-model/entity-editor.tsx";
 import { setUse } from "#src/editor/shared/data-model/journey-uses.tsx";
 import { applyCellRate } from "#src/editor/shared/journeys/apply-cell-rate.ts";
+import { applyRate } from "#src/editor/shared/journeys/edit-rate.ts";
 import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { runOnRow, selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import type { Trace } from "#src/editor/shared/journeys/trace-state.ts";
