@@ -18,6 +18,7 @@ import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyProposal } from "./apply-proposal.ts";
+import { missedCallWarnings } from "./missed-call-warnings.ts";
 import { rateWarnings } from "./rate-warnings.ts";
 
 type Edit = (design: Design) => CommandResult;
@@ -75,7 +76,11 @@ export function trafficWarnings(design: Design): readonly TrafficWarning[] {
       fix: "To include the load of writes, add a write journey",
     });
   }
-  return [...rateWarnings(design), ...warnings];
+  const missed = missedCallWarnings(design);
+  // A missed call's warning names the cause of an unreached component.
+  const isExplained = ({ check, edges }: TrafficWarning): boolean =>
+    check === "unreached" && missed.some((other) => other.edges.some((id) => edges.includes(id)));
+  return [...rateWarnings(design), ...missed, ...warnings.filter((warning) => !isExplained(warning))];
 }
 
 /** Returns the `trafficWarnings` of the JSON output. */

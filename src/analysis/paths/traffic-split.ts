@@ -1,8 +1,10 @@
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { ownField } from "#src/core/design/json-value.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
+import { meetsRate } from "./connection-rates.ts";
 import type { Handler } from "./handled-by.ts";
 import { baseSharesOf, type ServiceShares } from "./service-shares.ts";
 
@@ -31,6 +33,29 @@ export function trafficSplitOf(design: Design, journey: Journey): TrafficSplit {
     else rates.set(service, rate);
   }
   return { journey, rates, setPerSecond: sum(rates.values()), others, otherShare: sum(others.values()) };
+}
+
+interface TypedRates {
+  readonly perSecond: number;
+  /** Whether a service without a typed rate can take more requests. */
+  readonly leavesGuess: boolean;
+}
+
+/** Adds up the rates that the user set for the services of these journeys. */
+export function typedRatesOf(design: Design, journeys: readonly Journey[]): TypedRates {
+  const splits = journeys.flatMap((journey) => (journey.serviceRates ? trafficSplitOf(design, journey) : []));
+  const hasUntypedService = splits.some(({ rates, otherShare }) => rates.size === 0 || otherShare > 0);
+  return {
+    perSecond: sumBy(splits, ({ setPerSecond }) => setPerSecond),
+    leavesGuess: splits.length < journeys.length || hasUntypedService,
+  };
+}
+
+/** Whether the rates of these journeys let each service get its typed rate. */
+export function meetsTypedRates(design: Design, journeys: readonly Journey[]): boolean {
+  const typed = typedRatesOf(design, journeys);
+  const total = sumBy(journeys, (journey) => journeyRatePerSecond(design, journey));
+  return meetsRate(total, typed.perSecond) || (typed.leavesGuess && typed.perSecond < total);
 }
 
 /** Returns the journeys that share one total with this one: a guessed pair of reads and writes, or only itself. */

@@ -14,7 +14,15 @@ export interface RebasedChange {
 }
 
 /** Layout, inference, and other edits change these, so losing a change to them loses nothing that the user entered. */
-const incidentalFields: readonly string[] = ["position", "size", "guessed", "rateScale", "routingScales", "steps"];
+const incidentalFields: readonly string[] = [
+  "position",
+  "size",
+  "guessed",
+  "rateScale",
+  "routingScales",
+  "remainder",
+  "steps",
+];
 
 const typeFields: readonly string[] = ["kind", "product", "settings", "guessed", "ranges", "calibrated", "estimated"];
 

@@ -1,6 +1,8 @@
 import type { RecordChange } from "#src/core/design/change.ts";
+import { withoutTotal } from "#src/core/design/commands/client-totals.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import type { ProposedChange } from "#src/core/design/proposals/proposal.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { withTableChange } from "./proposed-records.ts";
@@ -18,6 +20,8 @@ export function withScaledSplits(current: Design, change: ProposedChange): Propo
     const before = totalOf(rerated.map((other) => other.before));
     const isSplit = rerated.includes(record) && before > 0 && before === totalOf(rerated.map(({ after }) => after));
     if (!isSplit) return record;
+    const hasStoredTotal = journeysFrom(current, sourceOf(record) ?? "").some((journey) => journey.remainder);
+    if (hasStoredTotal) return withCurrentTotal(current, record);
     const now = totalOf(rerated.map((other) => other.before && current.journeys.get(other.id)));
     if (now === before || now === 0) return record;
     return {
@@ -26,6 +30,14 @@ export function withScaledSplits(current: Design, change: ProposedChange): Propo
     };
   });
   return withTableChange(change, "journeys", { records });
+}
+
+/** Leaves a stored total as it is and removes its remainder, so that the total replaces the change's derived rates. */
+function withCurrentTotal(current: Design, record: RecordChange<Journey>): RecordChange<Journey> {
+  const { id, before, after } = record;
+  const remainder = current.journeys.get(id)?.remainder;
+  if (before === undefined || after === undefined || remainder === undefined) return record;
+  return { id, before: { ...withoutTotal(before), remainder }, after: withoutTotal(after) };
 }
 
 function sourceOf({ before, after }: RecordChange<Journey>): string | undefined {

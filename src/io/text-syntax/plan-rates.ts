@@ -222,7 +222,8 @@ function setTotal(
   }
   const rateOf = (journey: Journey): number => journeyRatePerSecond(draft.before, journey);
   const total = sumBy(journeys, rateOf);
-  if (isEdit && total > 0 && changed?.length !== journeys.length) {
+  const hasStoredTotal = changed?.[0]?.totalPerSecond !== undefined;
+  if (isEdit && total > 0 && !hasStoredTotal && changed?.length !== journeys.length) {
     for (const journey of journeys) {
       const scaled = roundToDigits((rateOf(journey) * ratePerSecond) / total, 12);
       if (scaled !== rateOf(journey))

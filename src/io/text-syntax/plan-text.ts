@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withAddedBlocks } from "#src/analysis/editing/rates/client-total.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
@@ -120,6 +121,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   warnAboutMisspellings(draft, parsed.holdings?.flatMap(({ entities }) => entities) ?? [], warn);
   planExactFacts(parsed.nodes, ids, draft, warn);
   routeChains(parsed, ids, draft);
+  for (const entry of withAddedBlocks(design, draft.design).journeys) draft.journeys.set(...entry);
   planServiceRates(parsed, ids, draft, warn);
   planImpliedRates(links, draft, warn);
   planVolumes(draft, warn);

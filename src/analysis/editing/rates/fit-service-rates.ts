@@ -1,5 +1,5 @@
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
-import { defaultWriteFraction } from "#src/analysis/inference/rules/read-write-split.ts";
+import { defaultFractionOf } from "#src/analysis/inference/rules/read-write-split.ts";
 import { growthByRates, scalesForShares } from "#src/analysis/paths/service-shares.ts";
 import { journeysSharingTotal, type TrafficSplit, trafficSplitOf } from "#src/analysis/paths/traffic-split.ts";
 import { mapRecords, withField } from "#src/core/design/commands/command-result.ts";
@@ -51,9 +51,10 @@ function rateInPair(design: Design, journey: Journey, pair: readonly Journey[]):
 }
 
 function guessedWeightOf(design: Design, { journey, rates, others, otherShare }: TrafficSplit): number {
-  const fraction = journey.operation === "write" ? defaultWriteFraction : 1 - defaultWriteFraction;
   // A journey that doesn't end at one service is a single guess.
-  return fraction * (rates.size + others.size === 0 ? 1 : otherShare * growthByRates(design, journey));
+  return (
+    defaultFractionOf(journey) * (rates.size + others.size === 0 ? 1 : otherShare * growthByRates(design, journey))
+  );
 }
 
 function scalesOf(design: Design, split: TrafficSplit): NonNullable<Journey["routingScales"]> {

@@ -15,7 +15,7 @@ const shop = sketchFrom(`users 1000/s -> gateway -> cart service, order service
 cart service -> cart db
 order service -> orders db, stripe`);
 
-test("a typed rate is set, the guesses share the rest, and too much grows the total", async () => {
+test("a typed rate is set, the guesses share the rest, and too much offers a new total", async () => {
   const { callRate } = await renderEditor(shop);
   await enter("Rate of Order service: writes (guessed)", "12");
   await waitFor(() => expect(callRate("Order service", "Stripe")).toBeCloseTo(12));
@@ -23,15 +23,19 @@ test("a typed rate is set, the guesses share the rest, and too much grows the to
   expect(await find("textbox", "Rate of Order service: reads (guessed)")).toHaveValue("468");
 
   await enter("Rate of Order service: reads (guessed)", "2000");
-  expect(await screen.findByText(/The total of Users grew from 1,000.req\/s to 2,530/)).toBeVisible();
+  await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2012));
+  await click("button", /Set the total to 2,01/);
+  await waitFor(() => expect(screen.queryByText(/but their total is set to/)).toBeNull());
+  await pressUndo();
+  expect(await screen.findByText(/but their total is set to 1,000/)).toBeVisible();
   await pressUndo();
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(1000));
 });
 
-test("clearing a cell takes back its growth of the total, and Escape discards invalid text", async () => {
+test("clearing a cell returns to the total, and Escape discards invalid text", async () => {
   const { callRate } = await renderEditor(shop);
   await enter("Rate of Order service: reads (guessed)", "2000");
-  await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2550));
+  await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2000));
   const cell = await find("textbox", "Rate of Order service: reads");
   await userEvent.clear(cell);
   await userEvent.keyboard("{Enter}");
@@ -51,6 +55,27 @@ test("a name makes a row an ordinary journey with the same traffic", async () =>
   expect(await find("textbox", "Rate of Checkout")).toHaveValue("50");
   await waitFor(() => expect(callRate("Gateway", "Order service")).toBeCloseTo(500));
   expect(callRate("Order service", "Stripe")).toBeCloseTo(50);
+});
+
+test("the client's inspector shows and sets the total, which includes named journeys", async () => {
+  const { callRate, select } = await renderEditor(shop);
+  await click("button", /^p99 of Order service: writes/);
+  await enter("Journey name", "Checkout");
+  select("Users");
+  expect(await find("textbox", "Request rate of Users")).toHaveValue("1,000");
+  await enter("Request rate of Users", "2000");
+  await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2000));
+  expect(callRate("Order service", "Stripe")).toBeCloseTo(50);
+});
+
+test("naming the only row hides the line that it leaves without traffic", async () => {
+  await renderEditor(sketchFrom("users reads 150/s -> gateway -> chart service"));
+  await click("button", /^p99 of /);
+  await enter("Journey name", "Open chart");
+  const table = await find("table", "Traffic from Users");
+  expect(within(table).getByRole("rowheader")).toHaveTextContent("Open chart");
+  await click("button", "All 2 rows");
+  expect(within(table).getAllByRole("rowheader")).toHaveLength(2);
 });
 
 test("a new journey takes its rate from the guesses, and tracing it leaves them as they are", async () => {

@@ -1,8 +1,14 @@
-import { type ReactElement, useEffect, useRef, useState } from "react";
+import { type ReactElement, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import { type ClientTraffic, type TrafficLine, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
+import {
+  type ClientTraffic,
+  isEmptyRemainder,
+  type TrafficLine,
+  trafficTableOf,
+} from "#src/analysis/paths/traffic-table.ts";
+import { statedPerSecond, totalsOf } from "#src/core/design/commands/client-totals.ts";
 import { namesIn, unusedName } from "#src/core/design/names.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
@@ -56,7 +62,8 @@ export function JourneysSection(): ReactElement {
     );
   }
   const selected = lines.find((line) => selectedId !== null && idsIn(line).includes(selectedId));
-  const busiest = lines.toSorted(descending(rateOf)).slice(0, maxLines);
+  const used = lines.filter((line) => !isEmptyRemainder(design, line));
+  const busiest = used.toSorted(descending(rateOf)).slice(0, maxLines);
   const extraKeys = [...failingKeys, ...pinnedKeys];
   const shown = lines.filter(
     (line) => isExpanded || line === selected || busiest.includes(line) || extraKeys.includes(line.key),
@@ -66,6 +73,12 @@ export function JourneysSection(): ReactElement {
     const source = (selected ?? lines[0])?.source ?? findLikelySource(design, catalog);
     const name = unusedName("New journey", namesIn(design.journeys));
     if (source !== null) setAddedId(addJourneyFrom(session, source, name));
+  }
+
+  /** Naming a row can leave its line empty, so only an edit in the table pins the lines. */
+  function pinLines({ target }: SyntheticEvent): void {
+    const isInTable = target instanceof Element && target.closest("table") !== null;
+    setPinnedKeys(isInTable ? shown.map(({ key }) => key) : []);
   }
 
   function renderTable({ source, lines: own }: ClientTraffic): ReactElement | null {
@@ -95,7 +108,7 @@ export function JourneysSection(): ReactElement {
         )
       }
     >
-      <div ref={tables} onInput={() => setPinnedKeys(shown.map(({ key }) => key))}>
+      <div ref={tables} onInput={pinLines}>
         {clients.slice(0, detailsIndex).map(renderTable)}
         {detailsIndex === clients.length && footer}
         {selectedId !== null && <RowDetails id={selectedId} line={selected} isNew={selectedId === addedId} />}
@@ -107,6 +120,7 @@ export function JourneysSection(): ReactElement {
 }
 
 function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
+  const design = useDesign();
   const isAtPeak = useSession(({ load }) => load === 1);
   const isSimulating = useIsSimulating();
   if (isSimulating && clients.some(({ lines }) => lines.some(isPartOfJourney)))
@@ -118,7 +132,8 @@ function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }):
   const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
   const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
   if (guessed === undefined) return null;
-  const total = others.length === 0 ? formatRateOf(guessed.totalPerSecond) : "their client's total";
+  const stated = sumBy(totalsOf(design, guessed.source), statedPerSecond) || guessed.totalPerSecond;
+  const total = others.length === 0 ? formatRateOf(stated) : "their client's total";
   return <PaneNote>Dashed rates are guesses. They share what is left of {total}.</PaneNote>;
 }
 

@@ -17,13 +17,13 @@ interface ServiceRateFieldProps {
 
 /**
  * Edits the reads or writes that a client sends to a service. It applies the rate on Enter or blur, because a
- * half-typed number could change the client's total. Enter also confirms a guess.
+ * half-typed number could add a journey or change a guess. Enter also confirms a guess.
  */
 export function ServiceRateField({ source, serviceId, operation, cell }: ServiceRateFieldProps): ReactElement {
   const session = useSessionCommands();
-  const name = useSession(
-    ({ design }) => cell.journey?.name ?? serviceRowName(design, { source, operation }, serviceId),
-  );
+  // A typed rate is its service's, even if it leaves nothing for the others.
+  const journeyName = cell.journey?.serviceRates === undefined ? cell.journey?.name : undefined;
+  const name = useSession(({ design }) => journeyName ?? serviceRowName(design, { source, operation }, serviceId));
   const shown = roundToDigits(cell.ratePerSecond, cell.isGuess ? 3 : 6);
   // Undefined means not edited, and null means cleared.
   const [draft, setDraft] = useState<number | null>();

@@ -3,7 +3,7 @@ import { connectionAmountOf, journeyAmountOf } from "#src/analysis/editing/journ
 import { parseConnectionRate, setConnectionRate } from "#src/analysis/editing/journeys/set-connection-rate.ts";
 import { setJourneyCall } from "#src/analysis/editing/journeys/set-journey-call.ts";
 import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
-import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
@@ -84,5 +84,5 @@ function applyRowRate(session: Session, own: JourneyRate, typed: number | null):
   if (cell.serviceId !== null)
     return applyCellRate(session, label, { source, serviceId: cell.serviceId, operation, ratePerSecond });
   if (ratePerSecond === null) return "This journey needs a rate, such as 40/s.";
-  return session.run(label, updateJourneyWithinTotal, { journey: { ...journey, ratePerSecond } });
+  return session.run(label, updateJourney, { journey: { ...journey, ratePerSecond } });
 }

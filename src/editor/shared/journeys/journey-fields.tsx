@@ -1,21 +1,18 @@
-import { useRef, useState } from "react";
+import { useState } from "react";
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
-import { updateJourneyWithinTotal } from "#src/analysis/editing/rates/set-cell-rate.ts";
-import { put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import { rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Command, Design, Journey } from "#src/core/design/document.ts";
+import type { Command, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyName, recordName } from "#src/core/design/names.ts";
-import { journeysFrom } from "#src/core/design/queries.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { formatNumber, ratePeriodOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
-import { reportTotalChange } from "./apply-cell-rate.ts";
 import { selectJourney } from "./journey-actions.ts";
 
 interface JourneyFieldProps {
@@ -39,14 +36,14 @@ export function useJourneyUpdate(id: string): (field: string, change: Change) =>
       journeyId: id,
       change,
     });
-    if (error === null && !design.journeys.has(id)) selectJourney(session, journeyIdAfter(design, id));
+    const newId = journeyIdAfter(design, id);
+    if (error === null && newId !== id) selectJourney(session, newId);
     return error;
   };
 }
 
 /** Edits a journey's peak rate, or its user count if it has one. A derived rate appears as the placeholder. */
 export function JourneyRateField({ journey, isInTable = false }: JourneyFieldProps & { readonly isInTable?: boolean }) {
-  const update = useJourneyUpdate(journey.id);
   const isReadOnly = useIsReadOnly();
   const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
   const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
@@ -57,29 +54,13 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
   const { factor, unit } = ratePeriodOf(rateOnFocus ?? effectiveRate);
   const round = (rate: number, digits: number): number => (factor === 1 ? rate : roundToDigits(rate, digits));
   const session = useSessionCommands();
-  const designOnFocus = useRef<Design | null>(null);
 
   function onFocusChange(isFocused: boolean): void {
     setRateOnFocus(isFocused ? (rateOnFocus ?? effectiveRate) : null);
-    const earlier = designOnFocus.current;
-    designOnFocus.current = isFocused ? (earlier ?? session.getDesign()) : null;
-    if (!isFocused && isInTable && earlier !== null) reportTotalChange(session, earlier, journey.source);
   }
 
-  function replace(edited: Journey): string | null {
-    if (!isInTable || isGuessed(journey, "operation")) return update("rate", () => edited);
-    // Each keystroke starts from the same guesses, so that the 200 of "2000" takes nothing from them.
-    const earlier = journeysFrom(designOnFocus.current ?? session.getDesign(), journey.source);
-    const command: Command<null> = (design) => {
-      const shared = earlier.filter(
-        ({ id }) => id === journey.id || isGuessed(design.journeys.get(id) ?? {}, "operation"),
-      );
-      return updateJourneyWithinTotal(
-        { ...design, journeys: shared.reduce(put, design.journeys) },
-        { journey: edited },
-      );
-    };
-    return session.run(`Change rate of ${name}`, command, null);
+  function replace(field: string, edited: Journey): string | null {
+    return session.run(`Change ${field} of ${name}`, updateJourney, { journey: edited });
   }
 
   return (
@@ -97,8 +78,8 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
           // A recorded trace determines the rate.
           disabled={isReadOnly || journey.arrivals?.pattern === "trace"}
           onFocusChange={onFocusChange}
-          onCommit={(rate) => replace({ ...journey, ratePerSecond: round(rate * factor, 15) })}
-          onClear={() => replace(withoutRate)}
+          onCommit={(rate) => replace("rate", { ...journey, ratePerSecond: round(rate * factor, 15) })}
+          onClear={() => replace("rate", withoutRate)}
         />
       ) : (
         <CompactNumberField
@@ -109,7 +90,7 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
           max={limits.users}
           value={journey.users}
           disabled={isReadOnly}
-          onCommit={(users) => update("user count", () => ({ ...journey, users }))}
+          onCommit={(users) => replace("user count", { ...journey, users })}
         />
       )}
     </FieldScope>

@@ -1,5 +1,6 @@
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { findSingleRates, withMixes } from "#src/analysis/inference/rules/read-write-split.ts";
+import { withStoredTotals } from "#src/core/design/commands/client-totals.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isClientTraffic, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
@@ -98,6 +99,7 @@ export function planServiceRates(parsed: ParsedText, ids: readonly string[], dra
         losesRate: true,
       });
     }
+    for (const entry of withStoredTotals(draft.design, source).journeys) draft.journeys.set(...entry);
   }
 }
 
@@ -117,5 +119,7 @@ function addMissingJourney(
   } else if (!draft.calls.some(({ target }) => target === source)) {
     const perSecond = sumBy(rates, (rate) => rate.perSecond);
     planRates(node, { at: first.at, rates: [{ operation, perSecond }] }, draft, warn, journeysFrom(draft, source));
+    const added = clientJourneyOf(draft, source, operation);
+    if (added !== undefined) draft.journeys.set(added.id, { ...added, totalPerSecond: 0 });
   }
 }
