@@ -1,6 +1,6 @@
 import { Plus } from "lucide-react";
 import type { ReactElement } from "react";
-import { type ClientTotal, statedPerSecond, totalsOf } from "#src/core/design/commands/client-totals.ts";
+import { type ClientTotal, totalPerSecondOf, totalsOf } from "#src/core/design/commands/client-totals.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
@@ -22,7 +22,7 @@ export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
   const isReadOnly = useIsReadOnly();
   const design = useDesign();
   const journeys = journeysFrom(design, nodeId);
-  const totals = totalsOf(design, nodeId).filter(hasParts);
+  const totals = totalsOf(design, nodeId).filter(isDivided);
   const open = (id: string | null): void => {
     if (id === null) return;
     selectJourney(session, id);
@@ -62,7 +62,7 @@ export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
 }
 
 /** If one journey has all of a total, its own field sets it. */
-function hasParts({ holder, unnamed, named }: ClientTotal): boolean {
+function isDivided({ holder, unnamed, named }: ClientTotal): boolean {
   return unnamed.length + named.length > 1 || holder.serviceRates !== undefined;
 }
 
@@ -87,7 +87,7 @@ function TotalField({ total }: { readonly total: ClientTotal }): ReactElement {
           label={`${label} of ${client}`}
           unit="req/s"
           min={0}
-          value={roundToDigits(statedPerSecond(total), 9)}
+          value={roundToDigits(totalPerSecondOf(total), 9)}
           disabled={useIsReadOnly()}
           onCommit={commit}
         />

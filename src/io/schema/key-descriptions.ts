@@ -179,8 +179,6 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.joined": "If true, the whole call is derived from its edge again after each edit.",
   "journeys.route.skips":
     "IDs of the edges that the journey leaves out. After an edit, the caller's other edges join if their settings carry the journey. Default: all that aren't listed.",
-  "journeys.totalPerSecond":
-    "The client's peak rate in all of its journeys. The rates that inference divides are derived from it.",
   "journeys.uses": "The entities that the journey reads or writes. It skips stores that hold only other entities.",
   "journeys.uses.entity": "ID of the entity.",
   "journeys.uses.operation": "Default: the journey's operation.",

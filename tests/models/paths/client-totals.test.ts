@@ -129,6 +129,13 @@ describe("a client's total", () => {
     expect(totalOf(run(named, applyWarning, change("Checkout", { ratePerSecond: 40 })))).toBe(9000);
   });
 
+  test("survives an edit of a watched file", () => {
+    const text = `shoppers 8k/s ${services}\nshoppers writes 9k/s to order service`;
+    const first = editText(emptyDesign(), text, { isLiteral: true }).design;
+    const second = editText(first, `${text}\ncatalog service -> redis`, { isLiteral: true }).design;
+    expect(warningsOf(second)).toMatchObject([{ message: expect.stringMatching(/9,000.*8,000/) }]);
+  });
+
   const divided = run(shop("8k/s"), typeOrders(40), nameOrders);
   const removeNamed =
     (name: string): Step =>
@@ -199,7 +206,7 @@ describe("a client's total", () => {
   });
 });
 
-describe("a stated mix", () => {
+describe("an explicit mix", () => {
   const fromText = shop("reads 900/s, writes 100/s");
   const fromInspector = run(
     shop("500/s"),

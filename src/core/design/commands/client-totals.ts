@@ -66,7 +66,7 @@ export function storedPerSecond({ operation, holder, unnamed }: ClientTotal): nu
   return isSameRate && remainder.operation === operation ? totalPerSecond : null;
 }
 
-export function statedPerSecond(total: ClientTotal): number {
+export function totalPerSecondOf(total: ClientTotal): number {
   return storedPerSecond(total) ?? sentPerSecond(total);
 }
 
@@ -81,7 +81,10 @@ export function withTotal(design: Design, total: ClientTotal, totalPerSecond: nu
 
 /** Stores a client's totals before an edit that divides them. It changes no rate. */
 export function withStoredTotals(design: Design, source: string): Design {
-  return totalsOf(design, source).reduce((current, total) => withTotal(current, total, statedPerSecond(total)), design);
+  return totalsOf(design, source).reduce(
+    (current, total) => withTotal(current, total, totalPerSecondOf(total)),
+    design,
+  );
 }
 
 export function withoutTotal(journey: Journey): Journey {

@@ -8,7 +8,7 @@ import {
   type TrafficLine,
   trafficTableOf,
 } from "#src/analysis/paths/traffic-table.ts";
-import { statedPerSecond, totalsOf } from "#src/core/design/commands/client-totals.ts";
+import { totalPerSecondOf, totalsOf } from "#src/core/design/commands/client-totals.ts";
 import { namesIn, unusedName } from "#src/core/design/names.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
@@ -132,8 +132,8 @@ function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }):
   const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
   const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
   if (guessed === undefined) return null;
-  const stated = sumBy(totalsOf(design, guessed.source), statedPerSecond) || guessed.totalPerSecond;
-  const total = others.length === 0 ? formatRateOf(stated) : "their client's total";
+  const perSecond = sumBy(totalsOf(design, guessed.source), totalPerSecondOf) || guessed.totalPerSecond;
+  const total = others.length === 0 ? formatRateOf(perSecond) : "their client's total";
   return <PaneNote>Dashed rates are guesses. They share what is left of {total}.</PaneNote>;
 }
 
