@@ -183,10 +183,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.uses.entity": "ID of the entity.",
   "journeys.uses.operation": "Default: the journey's operation.",
   "journeys.uses.by": "The field that a read looks up. Default: each store's shard key.",
-  "journeys.totalPerSecond":
-    "The peak rate of the client, including its named journeys. Unless the read and write mix is a guess, it covers only this journey's operation. This journey gets what the others leave.",
-  "journeys.remainder":
-    "Computed from `totalPerSecond`: what it left for the client's unnamed journeys. If you change their rates, the total becomes the new sum.",
+  "journeys.totalPerSecond": "The client's peak rate, with its named journeys. With an explicit mix, per operation.",
+  "journeys.remainder": "Computed: what the total left for unnamed journeys. Editing their rates changes the total.",
   "journeys.remainder.perSecond": "The peak rate of the unnamed journeys.",
   "journeys.remainder.operation": "The operation that the total covers. Default: both.",
   "journeys.serviceRates":

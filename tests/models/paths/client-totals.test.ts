@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
 import { trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
@@ -152,6 +153,11 @@ describe("a client's total", () => {
     ["a block in the text pane", typeText(/$/, `\n${block}`), 8500],
     ["a named journey's rate", change("Checkout", { ratePerSecond: 400 }), 8000],
     ["removing a named journey", removeNamed("Checkout"), 8000],
+    [
+      "confirming the mix",
+      step(replaceGuess, { type: "rate", record: "shoppers-reads", values: { mix: "both" } }),
+      8000,
+    ],
     ["keeping a load", step(keepLoad, { load: 3 }), 24_000],
   ])("follows %s", (_, edit, total) => {
     const edited = run(divided, edit, typeCell("catalog-service", "read", 100));
