@@ -7,7 +7,7 @@ import { confirmedRisks, openRisks, significantRisks } from "#src/analysis/risks
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { edgesFrom, journeySources } from "#src/core/design/queries.ts";
+import { edgesFrom } from "#src/core/design/queries.ts";
 import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { isOverloadedOrBlocked, withReplicaLoads } from "#src/core/results/loads-report.ts";
@@ -80,7 +80,8 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
   if (added.length + resolved.length === 0) return { came: [], went: [], masked: [], unchangedCount };
   const causes = findCauses(before, after, catalog);
   const toChange = (risk: Risk): FindingChange => ({ risk, reason: explainChange(risk, causes, before, after) });
-  const [failingBefore, failingAfter] = [findFailingNodes(before), findFailingNodes(after)];
+  const failingBefore = findFailingNodes(before);
+  const failingAfter = new Set([...findFailingNodes(after), ...findCutOffNodes(before, after)]);
   const isMasked = ({ nodes }: Risk) => nodes.some((id) => failingAfter.has(id) && !failingBefore.has(id));
   const accepted = after.report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
   const toResolution = (risk: Risk): FindingChange => {
@@ -181,24 +182,28 @@ export function summarizeFindingDiff({ came: added, went: resolved, masked, unch
   return `${changesText}${unchangedText}.${maskedText}`;
 }
 
-/**
- * Returns the IDs of nodes that are down, flushed, or overloaded, get no traffic, or serve only journeys that always
- * fail.
- */
+/** Returns the IDs of nodes that a new what-if effect leaves without traffic. If an edit does, nothing has failed. */
+function findCutOffNodes(before: EvaluatedState, after: EvaluatedState): readonly string[] {
+  const isNew = (effect: ScenarioEffect): boolean => !before.whatIfEffects.some((other) => sameJson(effect, other));
+  if (!after.whatIfEffects.some(isNew)) return [];
+  const hadTraffic = (id: string): boolean => (itemById(before.report.nodes, id)?.demandPerSecond ?? 0) > 0;
+  return idsOf(after.report.nodes.filter(({ id, demandPerSecond }) => demandPerSecond === 0 && hadTraffic(id)));
+}
+
+/** Returns the IDs of nodes that are down, flushed, or overloaded, or serve only journeys that always fail. */
 function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): ReadonlySet<string> {
   const disruptions = whatIfEffects.filter(
     ({ type, amount }) => type === "cold" || (type === "down" && amount === undefined),
   );
   const nodesOnWorkingJourneys = new Set(
-    report.journeys.flatMap((journey) => (isJourneyDown(journey) ? [] : journeyNodeIds(journey))),
+    report.journeys.flatMap((journey) =>
+      isJourneyDown(journey) || journey.offeredPerSecond === 0 ? [] : journeyNodeIds(journey),
+    ),
   );
-  const sources = new Set(journeySources(design));
   const nodesOnFailedJourneys = findReachableNodes(design, report.journeys.filter(isJourneyDown));
   return new Set([
     ...disruptions.flatMap((effect) => affectedNodeIds(design, effect)),
-    ...report.nodes
-      .filter((node) => isOverloadedOrBlocked(node) || (node.demandPerSecond === 0 && !sources.has(node.id)))
-      .map(({ id }) => id),
+    ...idsOf(report.nodes.filter(isOverloadedOrBlocked)),
     ...nodesOnFailedJourneys.filter((id) => !nodesOnWorkingJourneys.has(id)),
   ]);
 }
