@@ -84,6 +84,12 @@ export const hasTraffic = memoize((design: Design): boolean =>
   [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey)),
 );
 
+/** Whether a journey has no traffic while others do. A design without any traffic is checked by its structure. */
+export function isIdleJourney(design: Design, id: string): boolean {
+  const journey = design.journeys.get(id);
+  return journey !== undefined && !journeyHasTraffic(design, journey) && hasTraffic(design);
+}
+
 /** Whether a journey has a positive rate or a fixed number of users. */
 export function journeyHasTraffic(design: Design, journey: Journey): boolean {
   return journey.users !== undefined || journeyRatePerSecond(design, journey) > 0;

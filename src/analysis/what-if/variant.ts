@@ -1,6 +1,7 @@
 import { type PreparedAnalysis, type ReportOptions, reportAt, solvedDesign } from "#src/analysis/compile/analyze.ts";
 import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
 import { demandAt } from "#src/analysis/compile/demand.ts";
+import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { costsAt } from "#src/analysis/compile/results/cost/monthly-costs.ts";
 import { successRatioOf } from "#src/analysis/compile/results/journey-latencies.ts";
@@ -194,7 +195,9 @@ function clearVerdict({ analysis, compiled, load, solution, loads, cost }: Varia
   if (unboundedLoops.length > 0 || loads().some(isOverloaded)) return false;
   if (!solution().isConverged) return null;
   for (const [index, journey] of solution().journeys.entries()) {
-    const target = availabilityTargetOf(design, design.journeys.get(model.journeyIds[index] ?? ""));
+    const id = model.journeyIds[index] ?? "";
+    if (isIdleJourney(design, id)) continue;
+    const target = availabilityTargetOf(design, design.journeys.get(id));
     if (
       target !== undefined &&
       successRatioOf(journey, analysis.loadIndependent.journeyAvailability[index] ?? 1) < target

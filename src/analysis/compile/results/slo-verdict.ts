@@ -15,6 +15,7 @@ import {
 } from "#src/core/results/verdict-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { isIdleJourney } from "../journey-rates.ts";
 import { findUnread } from "./find-unread.ts";
 import { trafficCoverage } from "./traffic-coverage.ts";
 
@@ -135,7 +136,7 @@ export function journeySlos(
     }),
   );
   const target = availabilityTargetOf(design, design.journeys.get(journey));
-  if (target === undefined) return slos;
+  if (target === undefined || isIdleJourney(design, journey)) return slos;
   const met = hasSteadyState(report) && actual >= target;
   const reason = {
     ...(actual < availability && { outagesOnly: availability }),

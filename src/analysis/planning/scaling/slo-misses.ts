@@ -1,3 +1,4 @@
+import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import { outagesOfDesign } from "#src/analysis/compile/results/availability/outages.ts";
 import { hasRequests, isSaturated, successRatioOf } from "#src/analysis/compile/results/journey-latencies.ts";
 import { retryCollapse } from "#src/analysis/compile/results/retry-collapse.ts";
@@ -40,7 +41,7 @@ export function findSloMisses(
         misses.push({ type: "latency", node: null, journey, percentile, targetMs: ms, actualMs });
     }
     const target = availabilityTargetOf(resolved.design, resolved.design.journeys.get(journey));
-    if (target === undefined) continue;
+    if (target === undefined || isIdleJourney(resolved.design, journey)) continue;
     uptime ??= outagesOfDesign(
       compiled,
       model.journeys.map(({ ratePerSecond }) => ratePerSecond),

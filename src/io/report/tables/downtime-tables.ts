@@ -70,7 +70,8 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
 function journeyRow({ design, report }: Context, journey: JourneyReport): TableRow {
   const { id } = journey;
   // An SLO applies to a journey's total, and not to its rows.
-  const target = design.journeys.has(id) ? availabilityTargetOf(design, design.journeys.get(id)) : undefined;
+  const isChecked = design.journeys.has(id) && journey.meetsAvailabilityTarget !== null;
+  const target = isChecked ? availabilityTargetOf(design, design.journeys.get(id)) : undefined;
   const isMissed = target !== undefined && journey.meetsAvailabilityTarget === false;
   const { cell, columns } = metricCells(outageMetrics, journey, { of: "outages", id });
   return {

@@ -18,6 +18,7 @@ import type { OutageSources } from "./outage-sources.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
 export interface JourneyDependency {
+  readonly id: string;
   readonly needs: Dependency;
   readonly failures: RequestFailures;
   /** The sources of outages. If a request reaches only one shard of a node, the node's entries cover only that shard. */
@@ -40,7 +41,7 @@ export function journeyDependencies(compiled: CompiledDesign, sources: OutageSou
   const byRoutine = new Map<number, Dependency>();
   let multiKeyCalls: ReadonlyMap<number, MultiKeyCall> = new Map();
 
-  function ofJourney(start: number): JourneyDependency {
+  function ofJourney(id: string, start: number): JourneyDependency {
     const routines = calleesFirst(compiled.model, start);
     multiKeyCalls = findMultiKeyCalls(compiled, sources, routines);
     const multiKeyNodes = new Set([...multiKeyCalls.values()].map(({ node }) => node));
@@ -61,6 +62,7 @@ export function journeyDependencies(compiled: CompiledDesign, sources: OutageSou
     const multiKey = new Set([...multiKeyCalls.values()].flatMap(({ components }) => components));
     const needs = byRoutine.get(start) ?? graph.always;
     return {
+      id,
       needs,
       failures: new RequestFailures(needs),
       multiKeyComponents: multiKey,
@@ -204,7 +206,9 @@ export function journeyDependencies(compiled: CompiledDesign, sources: OutageSou
     return edge === null && operation !== "write" && compiled.resolved.nodes[node]?.expectations.servesStale === true;
   }
 
-  return compiled.model.journeys.map(({ routine }) => ofJourney(routine));
+  return compiled.model.journeys.map(({ routine }, index) =>
+    ofJourney(compiled.model.journeyIds[index] ?? "", routine),
+  );
 }
 
 /** A call to a partitioned node at which one request can need several shards. */

@@ -17,10 +17,10 @@ export function singlePointsOfFailure(
   compiled: CompiledDesign,
   journeys: readonly JourneyDependency[],
 ): readonly SinglePoint[] {
-  const { model, resolved, partitions, state } = compiled;
+  const { resolved, partitions, state } = compiled;
   const isRedundant = resolved.nodes.map((node) => hasSpareInstance(compiled, node));
   const ratesByNode = new Map<string, Map<string, number>>();
-  journeys.forEach(({ failures, components, multiKeyComponents }, journey) => {
+  for (const { id, failures, components, multiKeyComponents } of journeys) {
     const needed = failures
       .components()
       .flatMap((index) => resolved.nodes[index] ?? resolved.nodeById.get(components[index]?.id ?? "") ?? []);
@@ -43,9 +43,9 @@ export function singlePointsOfFailure(
       }
       if (errorRate <= minErrorRate) continue;
       const rates = ratesByNode.get(node.node.id) ?? new Map<string, number>();
-      ratesByNode.set(node.node.id, rates.set(model.journeyIds[journey] ?? "", errorRate));
+      ratesByNode.set(node.node.id, rates.set(id, errorRate));
     }
-  });
+  }
   return [...ratesByNode].map(([node, errorRates]) => ({ node, errorRates }));
 }
 
