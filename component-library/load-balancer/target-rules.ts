@@ -117,6 +117,7 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
   id: "load-balancer.slow-backend",
   category: "hang",
   harm: "degradation",
+  readsTotals: true,
   title: "One slow instance breaks a latency SLO",
   firesWhen: "A journey that meets its latency SLO misses it if one target instance is 10 times slower.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM).",

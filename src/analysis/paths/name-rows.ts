@@ -1,3 +1,4 @@
+import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { parseRowId } from "#src/core/design/ids.ts";
 import { journeyName, serviceRequestsName } from "#src/core/design/names.ts";
@@ -16,13 +17,13 @@ export interface NamedRows {
 const rowsByServiceOf = memoize((design: Design): ReadonlyMap<string, readonly string[]> => {
   const rows = new Map<string, string[]>();
   for (const id of splitByService(design).journeys.keys()) {
-    const { serviceId } = parseRowId(id);
-    if (serviceId !== null) appendTo(rows, serviceId, id);
+    const { journeyId, serviceId } = parseRowId(id);
+    if (serviceId !== null && !isIdleJourney(design, journeyId)) appendTo(rows, serviceId, id);
   }
   if (rows.size === 0) return rows;
   for (const { service, cells } of trafficTableOf(design).flatMap(({ lines }) => lines)) {
     const journeyIds = Object.values(cells).flatMap(({ journey }) => journey?.id ?? []);
-    if (service !== null) rows.get(service.id)?.push(...journeyIds);
+    if (service !== null) rows.get(service.id)?.push(...journeyIds.filter((id) => !isIdleJourney(design, id)));
   }
   return rows;
 });

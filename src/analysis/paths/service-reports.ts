@@ -1,7 +1,9 @@
 import { loadCurve, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
-import { scaleJourney } from "#src/analysis/compile/journey-rates.ts";
+import { isIdleJourney, scaleJourney, withExplicitRates } from "#src/analysis/compile/journey-rates.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import { copyJourneySettings } from "#src/core/design/commands/journey-commands.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { parseRowId } from "#src/core/design/ids.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
@@ -12,17 +14,31 @@ import { splitByService } from "./split-by-service.ts";
 
 /** Returns the analysis of the same deployment with one journey per row. Null if no journey branches. */
 export const rowAnalysisOf = memoize((analysis: PreparedAnalysis, catalog: Catalog): PreparedAnalysis | null => {
-  const { resolved, state } = analysis.compiled;
-  const split = splitByService(resolved.design);
-  if (split === resolved.design) return null;
-  // Defaults that follow the rate, such as a vendor's quota, don't grow with a scenario's spike.
-  const journeys = mapRecords(split.journeys, (journey) => {
-    const factor = state.trafficFactors?.get(parseRowId(journey.id).journeyId);
-    return factor ? scaleJourney(split, journey, 1 / factor) : journey;
-  });
-  const usual = journeys === split.journeys ? split : { ...split, journeys };
-  return valueOrNull(prepareAnalysis(usual, catalog, { ...state, design: split }));
+  const { design } = analysis.compiled.resolved;
+  const split = splitByService(design);
+  return split === design ? null : analyzeJourneys(analysis, catalog, split);
 });
+
+/** Returns the analysis of the same deployment without its idle journeys, or the same object if it has none. */
+export const withoutIdleJourneys = memoize((analysis: PreparedAnalysis, catalog: Catalog): PreparedAnalysis => {
+  const { design } = analysis.compiled.resolved;
+  const busy = [...withExplicitRates(design).journeys].filter(([id]) => !isIdleJourney(design, id));
+  if (busy.length === design.journeys.size) return analysis;
+  const pruned = copyJourneySettings({ ...design, journeys: new Map(busy) }, (id) => id);
+  return analyzeJourneys(analysis, catalog, pruned) ?? analysis;
+});
+
+/** @param design the design of `analysis`, with the same traffic in other journeys */
+function analyzeJourneys(analysis: PreparedAnalysis, catalog: Catalog, design: Design): PreparedAnalysis | null {
+  const { state } = analysis.compiled;
+  // Defaults that follow the rate, such as a vendor's quota, don't grow with a scenario's spike.
+  const journeys = mapRecords(design.journeys, (journey) => {
+    const factor = state.trafficFactors?.get(parseRowId(journey.id).journeyId);
+    return factor ? scaleJourney(design, journey, 1 / factor) : journey;
+  });
+  const usual = journeys === design.journeys ? design : { ...design, journeys };
+  return valueOrNull(prepareAnalysis(usual, catalog, { ...state, design }));
+}
 
 interface Solved {
   readonly analysis: PreparedAnalysis;

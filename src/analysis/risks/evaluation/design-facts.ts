@@ -34,11 +34,17 @@ import { getOrCreate, indexById, keyBy, maxBy, sumBy } from "#src/core/util/coll
 import { memoize } from "#src/core/util/memoize.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
+import { journeyFacts } from "./journey-facts.ts";
 import { quotaRemedyOf } from "./quota-remedy.ts";
 
-/** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
-export function createDesignFacts(analysis: PreparedAnalysis, report: AnalysisReport, today = report): DesignFacts {
-  return new LazyDesignFacts(analysis, report, today);
+/** Adapts a report to the view that rules read, lazily. If its journeys are rows, `totals` has the stored ones. */
+export function createDesignFacts(
+  analysis: PreparedAnalysis,
+  report: AnalysisReport,
+  today = report,
+  totals?: DesignFacts,
+): DesignFacts {
+  return new LazyDesignFacts(analysis, report, today, totals);
 }
 
 class LazyDesignFacts implements DesignFacts {
@@ -61,7 +67,7 @@ class LazyDesignFacts implements DesignFacts {
   private readonly callById = new Map<string, CallFacts>();
   private readonly edgeSettingCache = new Map<string, boolean>();
 
-  constructor(analysis: PreparedAnalysis, report: AnalysisReport, today: AnalysisReport) {
+  constructor(analysis: PreparedAnalysis, report: AnalysisReport, today: AnalysisReport, totals?: DesignFacts) {
     const { resolved } = analysis.compiled;
     this.analysis = analysis;
     this.resolved = resolved;
@@ -69,7 +75,7 @@ class LazyDesignFacts implements DesignFacts {
     this.requirements = resolved.design.requirements;
     this.peakFactor = report.cost.peakFactor;
     this.monthlyCost = report.cost.monthlyTotal;
-    this.journeys = journeyFacts(analysis, report);
+    this.journeys = journeyFacts(analysis, report, totals);
     this.availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
     this.edgeReports = indexById(report.edges);
     this.replicas = keyBy(report.data.replicas, (replica) => replica.edge);
@@ -287,26 +293,6 @@ function growthFacts({ design }: ResolvedDesign, { data, cost }: AnalysisReport)
       ];
     }),
   );
-}
-
-function journeyFacts(analysis: PreparedAnalysis, report: AnalysisReport): readonly JourneyFacts[] {
-  const { journeys } = analysis.compiled.resolved.design;
-  const reads = indexById(report.data.journeys);
-  return report.journeys.map((journey) => {
-    const definition = journeys.get(journey.id);
-    if (definition === undefined) throw new Error(`Unknown journey "${journey.id}"`);
-    const { id, outcome } = journey;
-    return {
-      name: definition.name ?? id,
-      ...journey,
-      definition,
-      operation: definition.operation ?? "read",
-      consistency: definition.consistency ?? "eventual",
-      outcome: required(outcome, "outcome of a solved journey"),
-      staleSources: reads.get(id)?.sources ?? [],
-      keepsConsistency: reads.get(id)?.keepsConsistency ?? true,
-    };
-  });
 }
 
 function callFacts(facts: LazyDesignFacts, edge: ResolvedEdge): CallFacts {

@@ -14,6 +14,7 @@ import { type Assumption, capacityAssumptionOf } from "./assumptions.ts";
 import { type CompleteFinding, completeFinding } from "./complete-finding.ts";
 import type { FoundRisk } from "./set-risks.ts";
 import { severityOf } from "./severity.ts";
+import { withStoredJourneys } from "./stored-journeys.ts";
 import type { StructuralFinding } from "./structural-rule.ts";
 import { computeUserImpact, type UserImpact } from "./user-impact.ts";
 
@@ -74,7 +75,7 @@ export function findingToRisk(
       ...(text.evidence !== undefined && { evidence: { ...evidence, ...text.evidence } }),
     };
   };
-  return {
+  return withStoredJourneys(design, {
     rule: rule.id,
     at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...finding.edges]),
     severity,
@@ -108,7 +109,7 @@ export function findingToRisk(
       outageUnderLoad: finding.outageUnderLoad,
       forSet: forSet && ((members: Subject) => describeSet(forSet(members))),
     }),
-  };
+  });
 }
 
 /** A replica set has the guesses of its database. */

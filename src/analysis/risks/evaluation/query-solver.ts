@@ -1,6 +1,5 @@
 import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
 import { reportAt } from "#src/analysis/compile/analyze.ts";
-import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { outageOfEffects } from "#src/analysis/what-if/outage.ts";
 import { designWithoutNode, restrictToSubgraph } from "#src/analysis/what-if/remove-node.ts";
@@ -10,7 +9,6 @@ import type { WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts"
 import type { ChangedDesign, OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { findExceededLimit } from "../exceeded-limit.ts";
@@ -22,11 +20,9 @@ import type { StructureContext } from "./structural-rule.ts";
  * changed design can't be solved.
  */
 export function querySolver(
-  analysis: PreparedAnalysis,
-  catalog: Catalog,
-  report: AnalysisReport,
-  { assess, withDownRows }: Pick<StructureContext, "assess" | "withDownRows">,
+  context: Pick<StructureContext, "analysis" | "stored" | "catalog" | "report" | "assess">,
 ): (query: WhatIfQuery) => ChangedDesign | null {
+  const { analysis, catalog, report, assess } = context;
   const { load } = report;
   const base = deployedBase(analysis, catalog);
   // A simulation may have refined the report that the rules read, but a variant's report is analytic.
@@ -40,7 +36,7 @@ export function querySolver(
     const outage = (): OutageFacts | null => {
       const consequence = assess(outageOfEffects(analysis, query.effects ?? []));
       if (consequence === null || !harmsRequests(consequence)) return null;
-      return summarizeOutage({ resolved: analysis.compiled.resolved, report }, withDownRows(consequence));
+      return summarizeOutage(context, consequence);
     };
     return { ...factsOf(variant), meetsLimits, outage };
   };

@@ -1,10 +1,12 @@
 import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
 import { reportAt } from "#src/analysis/compile/analyze.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { rowAnalysisOf, withoutIdleJourneys } from "#src/analysis/paths/service-reports.ts";
 import { relievedAnalysis } from "#src/analysis/what-if/relieved.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { createDesignFacts } from "./design-facts.ts";
 import { querySolver } from "./query-solver.ts";
 import { outageSolver } from "./solve-outages.ts";
@@ -16,38 +18,57 @@ interface RuleContexts {
   readonly relieved: StructureContext | null;
 }
 
+const briefOptions = { mayBePending: true, pathsOf: [], isTrial: true, isBrief: true };
+
 export function createRuleContexts(analysis: PreparedAnalysis, catalog: Catalog, report: AnalysisReport): RuleContexts {
-  const today = createContext(analysis, catalog, report, report);
+  const today = contextOfRows(analysis, catalog, report, report);
   if (today === null || !report.nodes.some(isOverloaded)) return { today, relieved: today };
   const relieved = relievedAnalysis(analysis, catalog, report.load);
-  const relievedReport = reportAt(relieved, report.load, {
-    mayBePending: true,
-    pathsOf: [],
-    isTrial: true,
-    isBrief: true,
-  });
+  const relievedReport = reportAt(relieved, report.load, briefOptions);
   // The added capacity has no price, so every rule quotes today's cost.
-  const context = createContext(relieved, catalog, { ...relievedReport, cost: report.cost }, report);
-  return { today: { ...today, relieved: context }, relieved: context };
+  const context = contextOfRows(relieved, catalog, { ...relievedReport, cost: report.cost }, report);
+  const totals = { ...(today.totals ?? today), relieved: context?.totals ?? context };
+  return { today: { ...today, relieved: context, totals }, relieved: context };
 }
 
-function createContext(
-  analysis: PreparedAnalysis,
+/**
+ * Decides which traffic every rule sees: the rows of the journey table that have any. So naming a row, or adding a
+ * journey without traffic, changes no risk. Components keep the metrics of `report`, which their cards show.
+ */
+function contextOfRows(
+  stored: PreparedAnalysis,
   catalog: Catalog,
   report: AnalysisReport,
   today: AnalysisReport,
 ): StructureContext | null {
   if (report.isUnsolved === true) return null;
-  const { resolved } = analysis.compiled;
-  const outages = outageSolver(analysis, catalog, report);
-  return {
-    design: createDesignFacts(analysis, report, today),
-    analysis,
-    resolved,
-    catalog,
-    report,
-    nameOf: (id) => nodeName(resolved.design, id),
-    solve: querySolver(analysis, catalog, report, outages),
-    ...outages,
-  };
+
+  function createContext(analysis: PreparedAnalysis, own: AnalysisReport, totals?: StructureContext): StructureContext {
+    const { resolved } = analysis.compiled;
+    const context = { analysis, stored, resolved, catalog, report: own, assess: outageSolver(analysis, catalog, own) };
+    return {
+      ...context,
+      ...(totals && { totals }),
+      design: createDesignFacts(analysis, own, today, totals?.design),
+      nameOf: (id) => nodeName(resolved.design, id),
+      solve: querySolver(context),
+    };
+  }
+
+  const busy = withoutIdleJourneys(stored, catalog);
+  const busyReport = busy === stored ? report : solveJourneys(busy, report);
+  const totals = createContext(busyReport ? busy : stored, busyReport ?? report);
+  const rows = rowAnalysisOf(busy, catalog);
+  const ofRows = rows && solveJourneys(rows, report);
+  if (rows === null || ofRows === null) return totals;
+  const data = { ...totals.report.data, journeys: ofRows.data.journeys };
+  return createContext(rows, { ...ofRows, data }, totals);
+}
+
+/** Returns `report` with the journeys of another analysis of the same traffic. Null if that has no solution. */
+function solveJourneys(analysis: PreparedAnalysis, report: AnalysisReport): AnalysisReport | null {
+  const { isUnsolved, journeys, data } = reportAt(analysis, report.load, briefOptions);
+  if (isUnsolved === true) return null;
+  // A simulation may have refined the journeys of `report`.
+  return { ...report, data, journeys: journeys.map((journey) => itemById(report.journeys, journey.id) ?? journey) };
 }

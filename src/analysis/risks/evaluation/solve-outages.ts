@@ -3,7 +3,6 @@ import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { assessOutage } from "#src/analysis/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/analysis/what-if/baseline.ts";
 import { describeOutageImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
-import { withDownRows } from "#src/analysis/what-if/down-rows.ts";
 import type { Outage } from "#src/analysis/what-if/outage.ts";
 import { OutageCache } from "#src/analysis/what-if/outage-cache.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
@@ -28,13 +27,10 @@ export function outageSolver(
   analysis: PreparedAnalysis,
   catalog: Catalog,
   report: AnalysisReport,
-): Pick<StructureContext, "assess" | "withDownRows"> {
+): StructureContext["assess"] {
   const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
   const cache = once(() => new OutageCache(baseline()));
-  return {
-    assess: (outage, options) => cache().recall(outage, () => assessOutage(baseline(), outage, options)),
-    withDownRows: (consequence) => withDownRows(baseline(), consequence),
-  };
+  return (outage, options) => cache().recall(outage, () => assessOutage(baseline(), outage, options));
 }
 
 /** Builds findings from rows of the outage table, so that the two agree. */
@@ -69,7 +65,7 @@ export function outageImpact(journeys: Consequence["journeys"], minutesPerYear: 
 }
 
 export function summarizeOutage(
-  { resolved, report }: Pick<StructureContext, "resolved" | "report">,
+  { stored, report }: Pick<StructureContext, "stored" | "report">,
   consequence: Consequence,
 ): OutageFacts {
   const { journeys, saturated, moreLoaded } = consequence;
@@ -77,7 +73,7 @@ export function summarizeOutage(
     moreLoaded.find(({ node }) => node === id)?.arrivalsAfter ??
     required(itemById(report.nodes, id), id).demandPerSecond;
   return {
-    text: describeOutageImpact(resolved.design, consequence),
+    text: describeOutageImpact(stored.compiled.resolved.design, consequence),
     harmed: harmedFractions(journeys),
     journeys: journeys
       .filter(isWorse)

@@ -18,7 +18,12 @@ export type StructuralSearch = Generator<undefined, readonly StructuralFinding[]
 
 export interface StructureContext {
   readonly design: DesignFacts;
+  /** The analysis of the journeys in `design`. */
   readonly analysis: PreparedAnalysis;
+  /** The same deployment with the journeys that the design stores, which a fix edits. */
+  readonly stored: PreparedAnalysis;
+  /** The context for a rule that `readsTotals`. Absent if it's this one. */
+  readonly totals?: StructureContext;
   readonly resolved: ResolvedDesign;
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
@@ -29,8 +34,6 @@ export interface StructureContext {
   solve(change: WhatIfQuery): ChangedDesign | null;
   /** Returns the row of the outage table. This also solves a variant. */
   assess(outage: Outage, options?: { readonly mergesFailovers: true }): Consequence | null;
-  /** Adds the journey rows that the outage takes down. That's one more solve, so use it only for a finding. */
-  withDownRows(consequence: Consequence): Consequence;
 }
 
 interface NodeRule<Result> extends Rule {
@@ -98,7 +101,7 @@ interface Reduction {
   readonly change: WhatIfQuery;
 }
 
-/** Builds a check that recommends reductions. It reports only reductions that stay within every limit. */
+/** Builds a check that reports only the reductions that stay within every limit. SLOs count, so set `readsTotals`. */
 export function safeReductions(find: (context: StructureContext) => readonly Reduction[]): StructuralRule["check"] {
   return (context) =>
     searchIfNeeded(
@@ -112,6 +115,6 @@ export function safeReductions(find: (context: StructureContext) => readonly Red
 
 /** The affected journeys default to those of the first node, unless `budgetImpact` lists them. */
 export interface StructuralFinding extends Finding, Pick<Risk, "singlePointOfFailure" | "outageUnderLoad"> {
-  /** The largest fraction of one row of the journey table that fails. Defaults to that of a whole journey. */
+  /** The largest fraction of one row of the journey table that fails. Defaults to what `budgetImpact` implies. */
   readonly failedFraction?: number;
 }

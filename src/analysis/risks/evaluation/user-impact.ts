@@ -6,7 +6,7 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { addTo, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -46,13 +46,18 @@ export function computeUserImpact(
   let breaksSlo = false;
   let failedFraction = 0;
   let weight = 0;
+  const usedBySlo = new Map<string, number>();
   for (const [id, fraction] of affected) {
     const journey = itemById(design.journeys, id);
     if (journey === undefined) continue;
     const slo = availabilityTargetOf(design, journey.definition) ?? null;
     const used = budgetShare(failure, fraction, slo ?? defaultAvailabilityTarget);
-    overall = Math.max(overall, used);
-    breaksSlo ||= slo !== null && journey.availability < slo && used >= 1;
+    const { total } = journey;
+    // An SLO is on the total, so a journey's rows share its error budget.
+    if (slo !== null) addTo(usedBySlo, total.id, used * (journey.offeredPerSecond / total.offeredPerSecond || 1));
+    const usedInAll = usedBySlo.get(total.id) ?? used;
+    overall = Math.max(overall, usedInAll);
+    breaksSlo ||= slo !== null && total.availability < slo && usedInAll >= 1;
     if (!journey.isScheduled) failedFraction = Math.max(failedFraction, fraction * (failure.lost ?? 0));
     weight += fraction * Math.sqrt(journey.offeredPerSecond);
   }

@@ -33,10 +33,10 @@ const remedyContextOf = memoize((analysis: PreparedAnalysis): RemedyContext => n
 
 /** Returns a remedy as an object to spread into a finding. It's empty if there's no remedy. */
 export function remedyFix(
-  { analysis }: StructureContext,
+  { stored }: StructureContext,
   find: (context: RemedyContext) => DataRemedy | null,
 ): Pick<Finding, "fix"> {
-  const context = remedyContextOf(analysis);
+  const context = remedyContextOf(stored);
   const remedy = find(context);
   return remedy === null ? {} : { fix: fixOf(context.design, remedy) };
 }
@@ -60,12 +60,12 @@ export const isKeyed = ({ isScattered }: ShardTraffic): boolean => !isScattered;
 
 /** Returns the entity whose shard key loads a database most unevenly, and a sentence that says why. */
 export function findShardCause(
-  { analysis, report }: StructureContext,
+  { stored, report }: StructureContext,
   id: string,
   filter: (traffic: ShardTraffic) => boolean = () => true,
 ): { readonly entity: string; readonly text: string } | null {
   if (report.data.entities === undefined) return null;
-  const context = remedyContextOf(analysis);
+  const context = remedyContextOf(stored);
   const database = databaseOf(context, id);
   const [traffic, shards] = [shardTrafficOf(context, database), shardCountOf(context.compiled.resolved, database)];
   const cause = mostUneven(traffic.filter(filter), shards);
@@ -77,13 +77,13 @@ export function findShardCause(
 
 /** Returns the least disruptive remedy for a busy component as advice and a fix, or else the reason that it has none. */
 export function capacityRemedy(structure: StructureContext, row: NodeReport): Pick<Finding, "prevention" | "fix"> {
-  const { analysis, design } = structure;
+  const { stored, design } = structure;
   const { quotaRemedy, isHotShard } = itemById(design.nodes, row.id) ?? {};
   // If its entities explain a hot shard, the catalog knows which remedies help.
   if (isHotShard && findShardCause(structure, row.id) === null)
     return { prevention: hotShardAdvice, ...spreadKeysFix(structure, row.id) };
   if (quotaRemedy) return quotaRemedy;
-  const context = remedyContextOf(analysis);
+  const context = remedyContextOf(stored);
   const node = context.node(row.id);
   const utilization = row.demandUtilization;
   const need = { ...capacityNeed(node, row, utilization), instances: row.instancesRecommended };
@@ -92,7 +92,7 @@ export function capacityRemedy(structure: StructureContext, row: NodeReport): Pi
   // Assuming that a vendor has more capacity isn't a fix.
   const remedy = isVendorLimit(node) ? null : firstRemedy(context, need);
   if (remedy === null)
-    return { prevention: isHotShard ? hotShardAdvice : explainLimit(analysis.compiled, row.id, "capacity") };
+    return { prevention: isHotShard ? hotShardAdvice : explainLimit(stored.compiled, row.id, "capacity") };
   const after = need.utilization * remedy.remaining;
   const result = exceedsTarget(after)
     ? `lower utilization to ${formatUtilization(after)}, as a first step`

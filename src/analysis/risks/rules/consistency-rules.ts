@@ -61,6 +61,7 @@ export const consistencyMismatch: StructuralRule = {
   id: "structure.consistency-mismatch",
   category: "consistency",
   harm: "missed-objective",
+  readsTotals: true,
   source: "Herlihy and Wing 1990, Linearizability; Kleppmann 2017, Designing Data-Intensive Applications, ch. 9.",
   check(context) {
     const { report, design, nameOf } = context;
@@ -117,6 +118,7 @@ export const staleRead: StructuralRule = {
   id: "structure.stale-read",
   category: "consistency",
   harm: "degradation",
+  readsTotals: true,
   reads: "today",
   source: "Terry et al. 1994, Session Guarantees for Weakly Consistent Replicated Data (citation not verified).",
   check: (context) =>

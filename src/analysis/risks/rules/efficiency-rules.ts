@@ -89,6 +89,7 @@ export const objectStorageInPath = nodeRule({
   id: "structure.object-storage-hot-path",
   category: "efficiency",
   harm: "hygiene",
+  readsTotals: true,
   source: "AWS, Amazon S3 user guide: 100 to 200 ms to the first byte.",
   appliesTo: ({ kind }) => kind === "object-storage",
   check: (node) =>
@@ -173,6 +174,7 @@ export const poolSize: StructuralRule = {
   id: "structure.pool-size",
   category: "connections",
   harm: "hygiene",
+  readsTotals: true,
   reads: "today",
   source: "PostgreSQL wiki, Number Of Database Connections: cores × 2 + effective spindles.",
   check: safeReductions(({ design }) =>

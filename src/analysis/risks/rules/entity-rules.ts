@@ -50,6 +50,7 @@ export const neverFilled: StructuralRule = {
   id: "structure.never-filled",
   category: "consistency",
   harm: "failing",
+  readsTotals: true,
   waitsForReview: false,
   supersedes: ["structure.unneeded-part"],
   source,
@@ -92,6 +93,7 @@ export const missedWrites: StructuralRule = {
   id: "structure.missed-writes",
   category: "consistency",
   harm: "degradation",
+  readsTotals: true,
   source,
   check: (context) =>
     (context.report.data.entities ?? []).flatMap((data) =>
@@ -139,6 +141,7 @@ export const noHolder: StructuralRule = {
   id: "structure.no-holder",
   category: "consistency",
   harm: "failing",
+  readsTotals: true,
   waitsForReview: false,
   source,
   check: (context) => {
@@ -182,6 +185,7 @@ export const emptyFallback: StructuralRule = {
   id: "structure.empty-fallback",
   category: "consistency",
   harm: "outage",
+  readsTotals: true,
   source,
   check: (context) => {
     const byStore = groupBy(problemsOf(context, "empty-fallback"), ({ node, entity }) => `${node} ${entity.id}`);

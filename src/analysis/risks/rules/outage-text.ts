@@ -1,19 +1,20 @@
 import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { nameRows } from "#src/analysis/paths/name-rows.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
 import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, JourneyFacts, NodeFacts, Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatDowntime, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import { journeySources } from "#src/core/design/queries.ts";
 import { isDown, outcomeOf, sharesOf, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
 import type { SetText } from "#src/core/results/risk.ts";
-import { findById, idsOf, maxOf, minOf } from "#src/core/util/collections.ts";
+import { findById, groupBy, idsOf, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
-import { outageByRow } from "../evaluation/outage-by-row.ts";
 import type { StructuralFinding, StructureContext } from "../evaluation/structural-rule.ts";
 import { isMarginalRate } from "../evaluation/user-impact.ts";
 
@@ -34,6 +35,29 @@ function journeysDuring(design: Journeys, { journeys }: OutageImpact): readonly 
   });
 }
 
+interface NamedOutage {
+  readonly journeys: readonly JourneyFacts[];
+  /** The affected entries of `journeys` with their outcomes during the outage, worst first. */
+  readonly failing: readonly JourneyFacts[];
+}
+
+/** Lists a service once if all of its rows fare the same. */
+function groupByService({ design, stored }: StructureContext, outage: OutageImpact): NamedOutage {
+  function merge(rows: readonly JourneyFacts[]): readonly JourneyFacts[] {
+    return nameRows(stored.compiled.resolved.design, idsOf(rows)).map(({ name, ids }) => {
+      const own = rows.filter(({ id }) => ids.includes(id));
+      const offeredPerSecond = sumBy(own, (row) => row.offeredPerSecond);
+      const outcome = sumOutcomes(own.map((row) => row.outcome));
+      return { ...required(own[0], "row"), name, offeredPerSecond, outcome };
+    });
+  }
+
+  const alike = groupBy(journeysDuring(design, outage), ({ outcome }) => formatShare(sharesOf(outcome).failed));
+  const failing = [...alike.values()].flatMap(merge);
+  const unaffected = merge(design.journeys.filter(({ id }) => findById(outage.journeys, id) === undefined));
+  return { journeys: [...failing, ...unaffected], failing };
+}
+
 /** Returns the largest fraction of one journey's requests that fail during the outage. A scheduled job only runs late. */
 export function worstFailedFraction(design: Journeys, outage: OutageImpact): number {
   const requested = journeysDuring(design, outage).filter(({ isScheduled }) => !isScheduled);
@@ -51,25 +75,18 @@ function formatFailures({ name, outcome }: JourneyFacts): string {
 }
 
 /** A connected client sends requests even if it has no journey, and no outage result covers them. */
-function hasClientWithoutJourney({ nodes, journeys }: DesignFacts): boolean {
-  const sources = new Set(journeys.map(({ definition }) => definition.source));
+function hasClientWithoutJourney({ design: { nodes }, stored }: StructureContext): boolean {
+  const sources = new Set(journeySources(stored.compiled.resolved.design));
   return nodes.some((node) => node.role === "source" && !sources.has(node.id) && node.callees.length > 0);
 }
 
-/**
- * Every outage that fails requests has this title, whichever rule explains it.
- * @param design The journeys that `outage` refers to, which can be rows of the journey table.
- */
-export function formatFailureTitle(
-  facts: DesignFacts,
-  name: string,
-  outage: OutageImpact,
-  design: Journeys = facts,
-): string {
+/** Every outage that fails requests has this title, whichever rule explains it. */
+export function formatFailureTitle(context: StructureContext, name: string, outage: OutageImpact): string {
   const subject = formatSubject(name, outage);
-  const failing = journeysDuring(design, outage);
+  const design = groupByService(context, outage);
+  const { failing } = design;
   const used = design.journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0);
-  const total = sumOutcomes(used.map((journey) => (findById(failing, journey.id) ?? journey).outcome));
+  const total = sumOutcomes(used.map(({ outcome }) => outcome));
   const offered = requestRateOf(design);
   const fraction = offered === 0 ? leastFailedFraction(design, failing) : sharesOf(total).failed;
   // Without rates, the percentage of all requests is unknown unless they all fail.
@@ -79,7 +96,7 @@ export function formatFailureTitle(
   const journeys = busy.length > 0 ? busy : failing;
   const [worst] = journeys;
   const overall = fraction === 1 ? "fails all requests" : `fails ${formatShare(fraction)} of requests`;
-  const overstates = fraction === 1 && hasClientWithoutJourney(facts);
+  const overstates = fraction === 1 && hasClientWithoutJourney(context);
   if (worst === undefined || (design.journeys.length === 1 && !overstates)) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
   const down = journeys.filter(({ outcome }) => isDown(outcome));
@@ -113,12 +130,11 @@ export function describeSinglePoint(
   context: StructureContext,
   id: string,
   availability: number,
-  ofJourneys: OutageImpact,
+  outage: OutageImpact,
 ): Pick<StructuralFinding, "title" | "impact" | "detection" | "failedFraction" | "forSet"> {
-  const { nameOf } = context;
-  const node = itemById(context.design.nodes, id);
-  const { design, outage } = outageByRow(context, id, ofJourneys);
-  const affected = formatNameList(journeysDuring(design, outage).map(formatFailures));
+  const { design, nameOf } = context;
+  const node = itemById(design.nodes, id);
+  const affected = formatNameList(groupByService(context, outage).failing.map(formatFailures));
   const down = formatDowntime(downtimeMinutes(availability));
   const uptime = formatAvailability(availability);
   const expected = `If it goes down, requests fail for ${affected}. Expect ${down} of downtime per year (${uptime} availability)`;
@@ -129,13 +145,13 @@ export function describeSinglePoint(
   // A shard's outage stops the journey for everyone whose data it has.
   const shards = node?.role === "cache" ? 1 : (node?.metrics.partitions ?? 1);
   return {
-    title: formatFailureTitle(context.design, nameOf(id), outage, design),
+    title: formatFailureTitle(context, nameOf(id), outage),
     failedFraction: Math.min(1, shards * worstFailedFraction(design, outage)),
     impact,
     detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
     forSet: ({ name, capitalized, count }) => {
       const anyDown = formatDowntime(downtimeMinutes(availability ** count));
-      const failure = formatFailureTitle(context.design, "One", { ...outage, unit: "component" }, design);
+      const failure = formatFailureTitle(context, "One", { ...outage, unit: "component" });
       const unit = outage.unit === "component" ? "one" : `one of their ${outage.unit}s`;
       return {
         title: `${capitalized} have no ${missingRedundancyNoun(node)}`,

@@ -215,9 +215,12 @@ export const dualWrite: StructuralRule = {
   check(context) {
     const writes = context.design.nodes.flatMap((node) => findDualWrite(context, node) ?? []);
     const byPair = groupBy(writes, ({ first, second }) => JSON.stringify([first.to.id, second.to.id].sort()));
-    return [...entityDualWrites(context), ...[...byPair.values()].map(describeDualWrites)];
+    return [...byPair.values()].map(describeDualWrites);
   },
 };
+
+/** The same risk, for a journey that says which entities it writes. */
+export const entityDualWrite: StructuralRule = { ...dualWrite, readsTotals: true, check: entityDualWrites };
 
 /** Estimated downtime: one deadlock per year, until the leases expire or are revoked. */
 const deadlockMinutesPerYear = 10;

@@ -25,6 +25,7 @@ export const prematureIngress: StructuralRule = {
   id: "structure.early-entrance",
   category: "efficiency",
   harm: "hygiene",
+  readsTotals: true,
   source: "Rule of thumb; Beck 1999, Extreme Programming Explained: simple design (citation not verified).",
   check: safeReductions(({ design }) =>
     design.nodes.flatMap(({ id, name, kind, definition, metrics, callers, callees }) => {
@@ -67,16 +68,17 @@ export const noMonitoring: StructuralRule = {
   id: "structure.not-watched",
   category: "configuration",
   harm: "hygiene",
+  readsTotals: true,
   source:
     "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems (citation not verified).",
-  check: ({ design: { nodes, journeys, requirements } }) => {
+  check: ({ design: { nodes, journeys, requirements }, stored }) => {
     const target = maxOf(journeys, ({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0);
     if (target < strictSlo || nodes.some(({ kind }) => telemetryKinds.has(kind))) return [];
     const allowedMs = downtimeMinutes(target) * 60_000;
     return [
       {
         nodes: [],
-        at: journeys,
+        at: stored.compiled.model.journeyIds,
         title: "The design has no monitoring or alerting",
         evidence: { target, allowedDowntimeMs: allowedMs },
         impact: `A ${formatPercent(target)} SLO allows ${formatDurationMs(allowedMs)} of downtime per year. One outage that users have to report lasts longer than that.`,

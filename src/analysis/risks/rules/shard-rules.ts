@@ -127,6 +127,7 @@ export const scatterGather: StructuralRule = {
   id: "structure.scatter-gather",
   category: "efficiency",
   harm: "degradation",
+  readsTotals: true,
   source: "Dean and Barroso 2013, The Tail at Scale (CACM 56).",
   check(context) {
     const { report, resolved, nameOf } = context;

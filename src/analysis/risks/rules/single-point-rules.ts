@@ -21,7 +21,13 @@ import {
   upstreamNodes,
 } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatDowntime, formatNameList, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import {
+  countJourneys,
+  formatDowntime,
+  formatNameList,
+  nodeFix,
+  numericSetting,
+} from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Harm, OutageImpact } from "#src/core/results/finding.ts";
 import { definedFields, descending, idsOf, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
@@ -155,7 +161,7 @@ function describeDependency(
     singlePointOfFailure: outage,
     evidence: {
       availability,
-      journeysLost: outage.journeys.length,
+      journeysLost: countJourneys(idsOf(outage.journeys)),
       ...(component && isSetToOne(component) && membersOf(component) === 1 && { instances: 1 }),
     },
     ...adviceFor(component),
@@ -203,7 +209,7 @@ const insufficientRedundancy: StructuralRule = {
     return solveOutages(context, outages, (consequence) =>
       // The retry storm rules report a failover that never recovers.
       harmsRequests(consequence) || overloadsSurvivors(consequence)
-        ? describeFailingOutage(context, context.withDownRows(consequence))
+        ? describeFailingOutage(context, consequence)
         : null,
     );
   },
@@ -317,7 +323,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     failedFraction: worstFailedFraction(design, outage),
     ...(worst && { overloads: worst.id }),
     budgetImpact: fails(minutesPerYear, harmed),
-    title: overloads ? `${subject} overloads ${overloads}` : formatFailureTitle(design, name, outage),
+    title: overloads ? `${subject} overloads ${overloads}` : formatFailureTitle(context, name, outage),
     outageUnderLoad: outage,
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
     impact: [...describeLoadImpact(resolved.design, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),

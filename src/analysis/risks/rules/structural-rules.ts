@@ -28,7 +28,7 @@ import { monitoringRule } from "./monitoring-rule.ts";
 import { missingEgress, privateIngress, skippedTier } from "./network-rules.ts";
 import { noConsumerRule } from "./no-consumer-rule.ts";
 import { retrograde, unusedNode } from "./node-rules.ts";
-import { dualWrite, lockOrder, sharedDatabase } from "./ownership-rules.ts";
+import { dualWrite, entityDualWrite, lockOrder, sharedDatabase } from "./ownership-rules.ts";
 import { exposedStore, recoveryTarget, singleControlPlane, singleZone } from "./placement-rules.ts";
 import { inFlightLimit, runLimit, shortVisibilityTimeout } from "./product-limit-rules.ts";
 import { aggressiveTimeout, authenticationDown, breakerStuck } from "./protection-rules.ts";
@@ -106,6 +106,7 @@ export const structuralRules: readonly StructuralRule[] = [
   shortVisibilityTimeout,
   inFlightLimit,
   sharedDatabase,
+  entityDualWrite,
   dualWrite,
   lockOrder,
   sequentialCalls,

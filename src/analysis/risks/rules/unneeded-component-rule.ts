@@ -38,6 +38,7 @@ export const unneededComponentRule: KindRule = {
   id: "structure.unneeded-component",
   category: "efficiency",
   harm: "hygiene",
+  readsTotals: true,
   title: "Unnecessary component",
   firesWhen:
     "Without a cache or a single-instance internal load balancer, all latency SLOs are met with 2× headroom through the planning horizon.",

@@ -38,6 +38,11 @@ export interface Rule {
    * `spare-capacity`: it quotes capacities, so its findings name the components that were scaled.
    */
   readonly reads?: "today" | "spare-capacity";
+  /**
+   * By default, a rule sees each row of the journey table as a journey. Set this if it checks what the user stated
+   * about a whole journey, such as an SLO or the entities that it uses.
+   */
+  readonly readsTotals?: true;
   /** A citation for the failure mode. */
   readonly source: string;
   /** IDs of less specific rules. If this rule fires, their findings for the same node or edge are dropped. */

@@ -33,8 +33,10 @@ export interface DesignFacts {
 
 export interface JourneyFacts extends JourneyReport {
   readonly name: string;
-  /** The journey as defined in the file. */
+  /** The journey as defined in the file. A row has the SLOs of its journey. */
   readonly definition: Journey;
+  /** The stored journey that a row is part of. For a whole journey, it's the journey itself. */
+  readonly total: JourneyReport;
   readonly operation: "read" | "write";
   readonly consistency: Consistency;
   readonly outcome: JourneyOutcome;

@@ -1,4 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -39,6 +40,11 @@ export const listNames = (items: readonly { readonly name: string }[]): string =
 export const formatDowntime = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
 
 export const idOf = (reference: Reference): string => (typeof reference === "string" ? reference : reference.id);
+
+/** Counts the stored journeys that these rows belong to. */
+export function countJourneys(rowIds: readonly string[]): number {
+  return new Set(rowIds.map(journeyIdOf)).size;
+}
 
 /** Marks every request of these journeys as affected. */
 export function allRequestsOf(journeys: readonly Reference[]): ReadonlyMap<string, number> {

@@ -1,6 +1,7 @@
 import { downtimeMinutes, fails } from "./failure-impact.ts";
 import type { FailureRule, Finding } from "./failure-rule.ts";
 import type { NodeFacts } from "./rule-facts.ts";
+import { countJourneys } from "./rule-helpers.ts";
 
 type Advice = Partial<Finding> & Pick<Finding, "impact" | "detection" | "prevention">;
 
@@ -21,7 +22,7 @@ export function singlePointRule({ advise, ...rule }: SinglePointRow): FailureRul
       advice && {
         title: rule.title,
         budgetImpact: fails(downtimeMinutes(metrics.availability), outageErrorRates),
-        evidence: { availability: metrics.availability, journeysLost: outageErrorRates.size },
+        evidence: { availability: metrics.availability, journeysLost: countJourneys([...outageErrorRates.keys()]) },
         ...advice,
       }
     );

@@ -12,6 +12,7 @@ export const cacheUnreachableRule: FailureRule<CacheReliabilitySettings> = {
   id: "cache.partition",
   category: "hang",
   harm: "degradation",
+  readsTotals: true,
   title: "Unreachable cache",
   firesWhen: "A cache call has no timeout, or waiting for the timeout would exceed a latency SLO.",
   source: "Nygard 2018, Release It!: integration points and timeouts.",

@@ -10,6 +10,7 @@ export const regionOutageRule: FailureRule<object> = {
   id: "storage.region-outage",
   category: "objective",
   harm: "missed-objective",
+  readsTotals: true,
   explainsOutage: true,
   title: "Storage region outage",
   waitsForReview: false,
