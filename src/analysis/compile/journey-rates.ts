@@ -90,6 +90,10 @@ export function isIdleJourney(design: Design, id: string): boolean {
   return journey !== undefined && !journeyHasTraffic(design, journey) && hasTraffic(design);
 }
 
+export function busyJourneyIds(design: Design): readonly string[] {
+  return [...design.journeys.keys()].filter((id) => !isIdleJourney(design, id));
+}
+
 /** Whether a journey has a positive rate or a fixed number of users. */
 export function journeyHasTraffic(design: Design, journey: Journey): boolean {
   return journey.users !== undefined || journeyRatePerSecond(design, journey) > 0;

@@ -117,7 +117,7 @@ export interface JourneyReport extends JourneyOutageReport {
   readonly syncNodes: readonly string[];
   /** Maximum number of attempts that one downstream call can get if every attempt fails. 1 without retries. */
   readonly retryAmplification: number;
-  /** Null if no availability SLO is set. */
+  /** Null if no availability SLO is set, or if only other journeys have traffic. */
   readonly meetsAvailabilityTarget: boolean | null;
   /** Whether the journey meets its SLOs. True if it has none. */
   readonly meetsTargets: boolean;

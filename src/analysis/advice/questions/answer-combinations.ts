@@ -1,3 +1,4 @@
+import { busyJourneyIds } from "#src/analysis/compile/journey-rates.ts";
 import { zoneLosses, zonesDownIn } from "#src/analysis/compile/resolve/zone-losses.ts";
 import { asIfFixedNote, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { headlineJourneys } from "#src/analysis/metrics/worst-journey.ts";
@@ -183,11 +184,7 @@ function describeHarm(state: SolvedState, failure: HarmfulFailure): string {
 }
 
 /** Names the journeys, because a small percentage of all requests can be the whole of an important journey. */
-function describeShare(
-  { design, report }: SolvedState,
-  failure: HarmfulFailure,
-  of: "failed" | "slow",
-): readonly string[] {
+function describeShare({ design }: SolvedState, failure: HarmfulFailure, of: "failed" | "slow"): readonly string[] {
   const verb = of === "failed" ? "fails" : "slows";
   const shareOf = ({ after }: OutcomeChange): number => sharesOf(after)[of];
   const percentOf = (change: OutcomeChange): string => formatShare(shareOf(change));
@@ -196,7 +193,7 @@ function describeShare(
     .sort(descending((journey) => roundToDigits(shareOf(journey), 2)));
   if (affected.length === 0) return [];
   const total = `${verb} ${percentOf(failure)} of requests`;
-  if (unique(affected.map(percentOf)).length === 1 && affected.length === report.journeys.length) return [total];
+  if (unique(affected.map(percentOf)).length === 1 && affected.length === busyJourneyIds(design).length) return [total];
   const named = joinWithAnd(
     affected.slice(0, maxListedJourneys).map((each) => `${percentOf(each)} of ${journeyName(design, each.id)}`),
   );

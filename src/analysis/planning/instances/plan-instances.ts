@@ -1,5 +1,6 @@
 import { withAutoSizes } from "#src/analysis/compile/auto-size.ts";
 import { instanceCountSettings } from "#src/analysis/compile/instance-count-settings.ts";
+import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { dependsOnSizingLoad, originOf, sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { classifyNodesForPlanning, type ScalableNode } from "#src/analysis/remedies/scalable-nodes.ts";
@@ -121,8 +122,9 @@ function explainStuck({ id, maxInstances, fleet }: ScalableNode, planned: Varian
 function plannedTargets(before: Variant, after: Variant): readonly PlannedTarget[] {
   const { journeys, journeyIds } = before.compiled.model;
   const idle = before.at(0);
+  const isChecked = (index: number): boolean => !isIdleJourney(before.design, journeyIds[index] ?? "");
   return journeys.flatMap(({ latencyTargets }, journey) =>
-    latencyTargets.map(({ percentile, ms }): PlannedTarget => {
+    (isChecked(journey) ? latencyTargets : []).map(({ percentile, ms }): PlannedTarget => {
       const latencyOf = (variant: Variant) => sloLatencyMs(variant.solution().journeys[journey], percentile);
       const unloaded = idle.solution().journeys[journey]?.distribution ?? null;
       const [afterMs, floorMs] = [latencyOf(after), unloaded && quantile(unloaded, percentile / 100)];

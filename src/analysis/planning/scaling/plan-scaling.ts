@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import { hasTraffic, isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import { hasAutoPartitions } from "#src/analysis/compile/link/consumer-partitions.ts";
 import { replicasOf } from "#src/analysis/compile/resolve/replica-reads.ts";
 import { type Catalog, instancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
@@ -234,7 +234,8 @@ function* withFailover(sizer: Sizer, today: Trial): Search<Fit> {
       holdsData(node) &&
       (node.kind.role !== "cache" || instancesOf(node) === 1) &&
       replicasOf(today.compiled.resolved, node).length === 0;
-    const isCalled = context.incoming(node).length > 0 && context.flowsAt(node).length > 0;
+    const isUsed = context.flowsAt(node).some(({ journey }) => !isIdleJourney(context.design, journey.id));
+    const isCalled = context.incoming(node).length > 0 && isUsed;
     const remedy =
       isCalled && (singlePoints.includes(id) || isOnlyCopy) && sizer.given.nodes.has(id)
         ? addRedundancy(context, node)

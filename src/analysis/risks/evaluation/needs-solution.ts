@@ -1,7 +1,7 @@
 import type { SinglePoint } from "#src/analysis/compile/results/availability/single-points-of-failure.ts";
 import { canSpreadErrors } from "#src/analysis/what-if/journey-impact.ts";
-import { holdsWhileWaiting, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
-import type { JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { holdsWhileWaiting, requestRateOf, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
+import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -18,8 +18,8 @@ export function needsSolution({ design, analysis }: StructureContext, { node: id
   const survivors = design.journeys.filter((journey) => errorRates.get(journey.id) !== 1);
   if (survivors.length === 0) return false;
   const node = itemById(design.nodes, id);
-  const alreadyFails = ({ id: journey, outcome }: JourneyFacts): boolean =>
-    sharesOf(outcome).failed > shareTolerance * (errorRates.get(journey) ?? Number.POSITIVE_INFINITY);
+  const alreadyFails = (row: JourneyFacts): boolean =>
+    sharesOf(row.outcome).failed > shareTolerance * totalErrorRate(design, errorRates, row);
   if (node === undefined || survivors.some(alreadyFails)) return true;
   const { model, resolved } = analysis.compiled;
   // With replicas, reads and writes lose different keys. The table uses a request's own shard only if errors can't spread.
@@ -31,6 +31,13 @@ export function needsSolution({ design, analysis }: StructureContext, { node: id
   const callerIds = new Set(idsOf(callers));
   const calls = model.calls.filter(({ edge }) => callerIds.has(resolved.edges[edge]?.target.node.id ?? ""));
   return calls.some(canSpreadErrors) || isRetriedUpstream(node) || callers.some((caller) => reactsTo(node, caller));
+}
+
+/** A risk quotes a journey's total, so a row's usual failures count even if only its other rows need the node. */
+function totalErrorRate(design: DesignFacts, errorRates: SinglePoint["errorRates"], { total }: JourneyFacts): number {
+  const rows = design.journeys.filter((row) => row.total.id === total.id && errorRates.has(row.id));
+  const failedPerSecond = requestRateOf({ journeys: rows }, errorRates);
+  return rows.length === 0 ? Number.POSITIVE_INFINITY : failedPerSecond / total.offeredPerSecond;
 }
 
 function callersOf(node: NodeFacts): readonly NodeFacts[] {

@@ -3,7 +3,7 @@ import { usersOf } from "#src/analysis/compile/entities/write-paths.ts";
 import { entitiesAt } from "#src/analysis/compile/resolve/holder-nodes.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
-import { formatNameList, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import { countJourneys, formatNameList, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { entityName } from "#src/core/design/names.ts";
@@ -78,7 +78,7 @@ export const unusedNode: StructuralRule = {
       .map((unused) => ({
         nodes: [unused.node],
         title: `${nameOf(unused.node.id)} receives no requests`,
-        evidence: { arrivalsPerSecond: 0, journeys: model.journeys.length },
+        evidence: { arrivalsPerSecond: 0, journeys: countJourneys(model.journeyIds) },
         impact: "Removing it wouldn't change how the design performs or fails.",
         detection: "Its request rate is zero.",
         prevention: adviseOnUnused(compiled, unused, nameOf),

@@ -1,3 +1,4 @@
+import { busyJourneyIds } from "#src/analysis/compile/journey-rates.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
@@ -195,11 +196,11 @@ function listJourneys(design: Design, journeys: Consequence["journeys"]): string
   return formatShortList(journeys.map(({ id }) => journeyName(design, id)));
 }
 
-function describeDegradedMode({ consequence, design, report }: OutageFacts): string {
+function describeDegradedMode({ consequence, design }: OutageFacts): string {
   const { journeys, interruption, fallbacks, goneWithout, dropped, backlogs, verdict } = consequence;
   if (verdict === "fine") return "Yes. Users aren't affected.";
   const lost = journeys.filter(({ after }) => isDown(after));
-  if (lost.length === report.journeys.length) return "No. All requests fail.";
+  if (lost.length === busyJourneyIds(design).length) return "No. All requests fail.";
   if (lost.length > 0) {
     const degraded = listJourneys(design, excluding(journeys, lost));
     return `Not for ${listJourneys(design, lost)}. ${degraded ? `Service is degraded for ${degraded}` : "The other journeys keep working"}.`;
