@@ -9,10 +9,11 @@ import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import type { FailureImpact } from "#src/core/component-api/rules/failure-impact.ts";
 import { degrades, fails } from "#src/core/component-api/rules/failure-impact.ts";
-import type { OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { JourneyFacts, OutageFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { descending, findById } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
@@ -62,6 +63,19 @@ export function harmsRequests({ journeys }: Consequence): boolean {
 /** An outage that harms no journey's requests only delays work. */
 export function outageImpact(journeys: Consequence["journeys"], minutesPerYear: number): FailureImpact {
   return journeys.length === 0 ? degrades(minutesPerYear) : fails(minutesPerYear, harmedFractions(journeys));
+}
+
+/**
+ * Returns the journeys for a risk's `OutageImpact`. An outage can relieve a row that usually fails, such as at a shared
+ * quota. A consequence doesn't list that row, so the totals then need their own solution.
+ */
+export function quotedJourneys(context: StructureContext, consequence: Consequence): OutageFacts["journeys"] {
+  const { design, totals } = context;
+  const { journeys } = summarizeOutage(context, consequence);
+  const mayImprove = ({ id, total, outcome }: JourneyFacts): boolean =>
+    id !== total.id && sharesOf(outcome).failed > minErrorRate && findById(journeys, id) === undefined;
+  const ofTotals = totals && design.journeys.some(mayImprove) ? totals.assess(consequence.loss) : null;
+  return totals && ofTotals && harmsRequests(ofTotals) ? summarizeOutage(totals, ofTotals).journeys : journeys;
 }
 
 export function summarizeOutage(

@@ -35,7 +35,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import { isSetToOne, mayBeBuffered, outageAssumptionOf } from "../evaluation/assumptions.ts";
 import { hasBoundedBacklog, isRetriedUpstream, needsSolution } from "../evaluation/needs-solution.ts";
-import { harmsRequests, solveOutages, summarizeOutage } from "../evaluation/solve-outages.ts";
+import { harmsRequests, quotedJourneys, solveOutages, summarizeOutage } from "../evaluation/solve-outages.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { insufficientRedundancyRuleId } from "../rule-ids.ts";
 import {
@@ -137,11 +137,11 @@ function missingRedundancyOf({ resolved, design, report }: StructureContext, id:
   };
 }
 
-/** @param solved the journeys of the outage table's row, which replace those from the structure */
+/** @param solved the outage table's row, whose journeys replace those from the structure */
 function describeDependency(
   context: StructureContext,
   { node: id, errorRates }: SinglePoint,
-  solved?: Pick<OutageImpact, "journeys" | "overloaded">,
+  solved?: Consequence,
 ): StructuralFinding {
   const metrics = required(itemById(context.report.nodes, id), "single point of failure");
   const { availability } = metrics;
@@ -149,7 +149,11 @@ function describeDependency(
   const journeys = [...errorRates]
     .map(([journey, errorRate]) => ({ id: journey, errorRate }))
     .sort(descending(({ errorRate }) => errorRate));
-  const outage = { ...missingRedundancyOf(context, id), journeys, ...solved };
+  const facts = solved && summarizeOutage(context, solved);
+  const outage = {
+    ...missingRedundancyOf(context, id),
+    ...(facts ? { journeys: facts.journeys, overloaded: facts.overloaded } : { journeys }),
+  };
   return {
     ...describeSinglePoint(context, id, availability, outage),
     nodes: [id],
@@ -158,7 +162,7 @@ function describeDependency(
     ...definedFields({ assumption: component && outageAssumptionOf(component) }),
     // Availability comes from the structure, so the error budget does too.
     budgetImpact: fails(outage.downtimeMinutesPerYear, errorRates),
-    singlePointOfFailure: outage,
+    singlePointOfFailure: solved ? { ...outage, journeys: quotedJourneys(context, solved) } : outage,
     evidence: {
       availability,
       journeysLost: countJourneys(idsOf(outage.journeys)),
@@ -176,8 +180,7 @@ function solveDependencies(context: StructureContext): ReturnType<StructuralRule
   const outages = listOutages(analysis).filter(({ isLeast, target }) => isLeast && byNode.has(target));
   return solveOutages(context, outages, (consequence) => {
     const point = required(byNode.get(consequence.loss.target), "single point of failure");
-    const { journeys, overloaded } = summarizeOutage(context, consequence);
-    if (journeys.length > 0) return describeDependency(context, point, { journeys, overloaded });
+    if (harmsRequests(consequence)) return describeDependency(context, point, consequence);
     // The solvers draw a retry's percentage calls again, which can hide nearly all errors.
     const node = itemById(design.nodes, point.node);
     if (node === undefined || !isRetriedUpstream(node)) return null;
@@ -324,7 +327,7 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     ...(worst && { overloads: worst.id }),
     budgetImpact: fails(minutesPerYear, harmed),
     title: overloads ? `${subject} overloads ${overloads}` : formatFailureTitle(context, name, outage),
-    outageUnderLoad: outage,
+    outageUnderLoad: { ...outage, journeys: quotedJourneys(context, consequence) },
     evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
     impact: [...describeLoadImpact(resolved.design, consequence).slice(0, 1), `Until the repair, ${text}.`].join(" "),
     detection: `Failed health checks on ${name}, followed by a rising error rate.`,
