@@ -2,7 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/analysis/compile/analyze.ts";
 import { edgeCallRate } from "#src/analysis/compile/results/edge-reports.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** Low enough that no overload limits the traffic. */
@@ -35,4 +37,12 @@ export function unroundedCallRates(design: Design): readonly (readonly [id: stri
 /** Returns the same rates to four digits. */
 export function callRates(design: Design): Readonly<Record<string, number>> {
   return Object.fromEntries(unroundedCallRates(design).map(([id, rate]) => [id, roundToDigits(rate, 4)]));
+}
+
+/** Returns the calls per second into each component that has a caller, by name, to four digits. */
+export function callRatesByTarget(design: Design): Readonly<Record<string, number>> {
+  const totals = new Map<string, number>();
+  for (const [id, rate] of unroundedCallRates(design))
+    addTo(totals, nodeName(design, design.edges.get(id)?.target ?? ""), rate);
+  return Object.fromEntries([...totals].map(([name, rate]) => [name, roundToDigits(rate, 4)]));
 }

@@ -159,6 +159,11 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
           apply: (current) => reconnectEdge(current, { id: edge.record.id, source: node.record.id, kinds }),
         }),
       };
+    case "miss-without-cache":
+      return {
+        message: `${name} calls ${targets} on a cache miss, but it looks nothing up in a cache, so every request is a miss.`,
+        fix: `Connect ${name} to a cache, or change the condition`,
+      };
     case "unreached":
       return describeUnreached(edge);
     case "reversed-consumer":

@@ -5,6 +5,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { getOrCreate, onlyItem, sumBy, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
+import { isCacheAsideCall, isOnMiss } from "./rules/cache-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
 import {
   carries,
@@ -41,6 +42,8 @@ export type TrafficCheck =
   | "percentages"
   /** A write-behind cache has no connection to a store, so its callers still write over `edges`. */
   | "write-behind"
+  /** A component that calls no cache makes the calls over `edges` on a miss, so it always makes them. */
+  | "miss-without-cache"
   /** A queue sends only its failed messages over `edges`, whatever their percentage. */
   | "dead-letter-share"
   /** Requests end at a client or router, and use none of its `edges`. */
@@ -81,6 +84,7 @@ const checks = [
   checkClientRate,
   checkPercentages,
   checkWriteBehind,
+  checkMisses,
   checkDeadEnd,
   checkData,
   checkReplicas,
@@ -191,6 +195,14 @@ function checkWriteBehind(node: SketchNode, flows: readonly Flow[]): TrafficProb
   );
   const writers = flows.filter(({ operation }) => operation === "write");
   return writes.length === 0 ? [] : problem("write-behind", node, writes, writers);
+}
+
+function checkMisses(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  const misses = node.outgoing.filter(
+    (edge) => isOnMiss(edge) && !edge.values.has("of") && !isGuessed(edge.record, "condition"),
+  );
+  if (misses.length === 0 || node.role === "cache" || node.outgoing.some(isCacheAsideCall)) return [];
+  return problem("miss-without-cache", node, misses, flows);
 }
 
 /** Other routers can respond on their own, as a DNS server or a rate limiter does. */

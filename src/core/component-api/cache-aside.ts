@@ -6,6 +6,7 @@ import { isStoreRole, type Role } from "./visit-context.ts";
 export interface Callee {
   readonly kind: Pick<ComponentKind, "role" | "category">;
   readonly expectations: EdgeHints;
+  readonly hitRatio?: number | null;
 }
 
 type TargetsOf<Node> = (node: Node) => readonly Node[];
@@ -15,16 +16,19 @@ type TargetsOf<Node> = (node: Node) => readonly Node[];
  * caches. That one stands for all of the proxy's shards in a hit or miss condition.
  */
 export function cacheBehind<Node extends Callee>(target: Node, targetsOf: TargetsOf<Node>): Node | null {
-  if (!isProxy(target)) return target.kind.role === "cache" ? target : null;
-  if (!targetsOf(target).some((node) => node.kind.role === "cache" || isProxy(node))) return null;
-  const isServing = ({ expectations }: Node): boolean => expectations.incomingMode === "synchronous";
+  const own = target.kind.role === "cache" ? target : null;
+  if (!isProxy(target) || !targetsOf(target).some((node) => node.kind.role === "cache" || isProxy(node))) return own;
+  // A proxy's telemetry and service discovery serve no lookups.
+  const isServing = ({ kind, expectations }: Node): boolean =>
+    expectations.incomingMode === "synchronous" && kind.category !== "coordination";
   const next = (node: Node): readonly Node[] => (isProxy(node) ? targetsOf(node).filter(isServing) : []);
   const ends = [...reachableFrom([target], next)].filter((node) => !isProxy(node));
-  return ends.every(({ expectations }) => expectations.cacheAside === true) ? (ends[0] ?? null) : null;
+  return ends.every(({ expectations }) => expectations.cacheAside === true) ? (ends[0] ?? own) : own;
 }
 
-/** A gateway or rate limiter keeps its own counters in a cache, so it isn't a proxy for it. */
-function isProxy({ kind, expectations }: Callee): boolean {
+/** Whether a component passes every lookup on. A gateway or rate limiter keeps its own counters in a cache instead. */
+export function isProxy({ kind, expectations, hitRatio }: Callee): boolean {
+  if (kind.role === "cache") return kind.category === "traffic" && hitRatio === 0;
   return kind.role === "router" && expectations.admission !== "asks";
 }
 

@@ -23,6 +23,9 @@ export const writeShareRule = "write-share";
 /** Marks a call that inference put behind a cache. Writes still make the call. */
 export const cacheMissRule = "cache-miss";
 
+/** Marks a call that only reads because it checks a token or a session, even in a route that lists it. */
+export const checkRule = "check";
+
 /** Marks a router's weight that stands for an equal part of what the user's percentages leave of each journey. */
 export const unmarkedRule = "unmarked";
 

@@ -1,4 +1,4 @@
-import { isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
+import { isBehindCache, isCacheAside, isProxy } from "#src/core/component-api/cache-aside.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { EdgeSettings } from "#src/core/design/edge-settings.ts";
 import { cacheMissRule } from "#src/core/design/guesses.ts";
@@ -39,12 +39,14 @@ export function resolveConditions(
   const isWritten = ({ operation }: EdgeSettings): boolean =>
     operation === undefined ? readsWhileWriting : operation === "write";
   const isCache = source.kind.role === "cache";
-  return ({ edge, settings, target, mode }, callIndex) => {
+  return ({ edge, settings, target, cache, mode }, callIndex) => {
     const isGuessedMiss = edge.guessed?.["condition"] === cacheMissRule;
     const { condition } = settings;
     if (condition !== undefined && !isGuessedMiss) {
       const dependsOnCache = isCacheCondition(condition);
       const of = settings.of ?? (dependsOnCache ? (isCache ? source.node.id : lookups.nearest(callIndex)) : null);
+      // Without a cache, every request is a miss. A traffic check warns about it.
+      if (condition === "miss" && of === null) return { ...always, conditionInferred: false, exceptions: noExceptions };
       const { exceptions = noExceptions } =
         condition === "miss" && !isCache && !settings.of ? lookups.missesBefore(callIndex, of) : {};
       return { condition, of, conditionInferred: false, exceptions };
@@ -52,7 +54,9 @@ export function resolveConditions(
     const expected = target.expectations.incomingCondition;
     if (expected !== undefined)
       return { condition: expected, of: null, conditionInferred: true, exceptions: noExceptions };
-    if (mode === "synchronous" && isCache)
+    // A proxy passes on every lookup, also one that the cache behind it answers with a hit.
+    const relaysLookup = isProxy(source) && cache?.expectations.cacheAside === true;
+    if (mode === "synchronous" && isCache && !relaysLookup)
       return { condition: "miss", of: source.node.id, conditionInferred: true, exceptions: noExceptions };
     const canMiss = mode === "synchronous" && !isWritten(settings) && source.kind.role !== "router";
     if (!canMiss || !(isGuessedMiss || lookups.canGuard(callIndex)))

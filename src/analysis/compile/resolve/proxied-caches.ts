@@ -1,3 +1,4 @@
+import { isProxy } from "#src/core/component-api/cache-aside.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
@@ -15,7 +16,7 @@ export function cacheShares(
 ): readonly CacheShare[] {
   const known = new Map<ResolvedNode, ReadonlyMap<ResolvedNode, number>>();
   const sharesAt = (node: ResolvedNode): ReadonlyMap<ResolvedNode, number> => {
-    if (node.kind.role === "cache") return new Map([[node, 1]]);
+    if (node === edge.cache || (node.kind.role === "cache" && !isProxy(node))) return new Map([[node, 1]]);
     const cached = known.get(node);
     if (cached !== undefined) return cached;
     // A loop among proxies adds nothing.

@@ -3,7 +3,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { decimal, toDecimal } from "#src/core/util/amounts/read-number.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
+import { forwards, guess, isService, isStore, labelAlong, type SketchEdge, takesQueries } from "../sketch.ts";
 import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
 import type { Visit } from "./node-traffic.ts";
 
@@ -46,8 +46,8 @@ const schedule = new RegExp(
 );
 
 /** Returns the seconds between the calls that a label describes. Assumes that an instance starts once a day. */
-export function periodOf({ record }: SketchEdge): number | null {
-  const label = (record.name ?? "").toLowerCase();
+export function periodOf(edge: SketchEdge): number | null {
+  const label = labelAlong(edge).toLowerCase();
   if (/\b(?:at|on|during) (?:start-?up|start$|boot|init|deploy|cold start)/.test(label)) return 86_400;
   const [, count = "1", unit, adverb] = schedule.exec(label) ?? [];
   const seconds = unitSeconds[(unit ?? adverb ?? "").charAt(0)];

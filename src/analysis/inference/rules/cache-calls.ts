@@ -20,6 +20,7 @@ import {
 import { guessStrategy, hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, isUndecided, limitToJourneys, operationsOn, type Visit } from "./node-traffic.ts";
+import { isPassThrough } from "./pass-through.ts";
 import { isSideEffect } from "./side-calls.ts";
 
 interface CalledNode extends Callee {
@@ -33,7 +34,8 @@ function calleeOf(node: SketchNode): CalledNode {
     const kind = catalog.get(node.kind);
     const strategy = node.kind === "cache" ? strategyOf(node) : undefined;
     const expectations = kind?.edges(definedFields({ strategy })) ?? { incomingMode: "synchronous" };
-    return { node, kind: kind ?? { role: node.role, category: "compute" }, expectations };
+    const hitRatio = isPassThrough(node) ? 0 : null;
+    return { node, kind: kind ?? { role: node.role, category: "compute" }, expectations, hitRatio };
   });
 }
 
@@ -46,6 +48,12 @@ function strategyOf(cache: SketchNode): JsonValue | undefined {
 
 const targetsOf = ({ node }: CalledNode): readonly CalledNode[] => node.outgoing.map(({ target }) => calleeOf(target));
 
+/** Whether the caller's other calls can depend on a hit or a miss of this one. */
+export function isCacheAsideCall(edge: SketchEdge): boolean {
+  const cache = cacheBehind(calleeOf(edge.target), targetsOf);
+  return cache !== null && isSync(edge) && isCacheAside(cache, targetsOf);
+}
+
 /** Decides which calls a cache hit saves. It runs last, because that depends on which calls the reads make. */
 export function guessMisses({ node, flows, calls }: Visit): void {
   if (node.role === "router" || node.role === "broker") return;
@@ -56,10 +64,7 @@ export function guessMisses({ node, flows, calls }: Visit): void {
     return;
   }
   const reads = calls.filter((edge) => isSync(edge) && flows.some((flow) => operationsOn(edge, flow).includes("read")));
-  const lookups = calls.filter((edge) => {
-    const cache = cacheBehind(calleeOf(edge.target), targetsOf);
-    return cache !== null && isSync(edge) && isCacheAside(cache, targetsOf);
-  });
+  const lookups = calls.filter(isCacheAsideCall);
   const readLookups = lookups.filter((edge) => reads.includes(edge));
   const hasExplicitMiss = calls.some(isOnMiss);
   const holdsCopies = (edge: SketchEdge): boolean => !holdsSeparateData(edge, hasExplicitMiss);
@@ -101,7 +106,7 @@ function chainTiers(lookups: readonly SketchEdge[]): ReadonlyMap<SketchEdge, rea
   return nextTiers;
 }
 
-function isOnMiss({ values }: SketchEdge): boolean {
+export function isOnMiss({ values }: SketchEdge): boolean {
   return values.get("condition") === "miss";
 }
 

@@ -6,7 +6,9 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { isSync, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { onlyUpdates } from "./guess-from-labels.ts";
 import { getsOnlyLogins } from "./product-guesses.ts";
+import { isAuthService } from "./serving-nodes.ts";
 
 const credentials = tokenize("session token");
 const otherState = tokenize(
@@ -20,16 +22,17 @@ export const separateData: Tokens = new Set([...credentials, ...otherState]);
  * looks up, unless it gets only logins, which no cached session can answer.
  */
 function separateDataOf(caller: SketchNode): Tokens {
-  return caller.kind === "authentication-service" && !getsOnlyLogins(caller) ? otherState : separateData;
+  return isAuthService(caller) && !getsOnlyLogins(caller) ? otherState : separateData;
 }
 
 /** Whether a cache has its own data, and not copies of a database's. An explicit hit rate outranks its name. */
-export function holdsSeparateData({ source, target, label, record }: SketchEdge, hasExplicitMiss = false): boolean {
+export function holdsSeparateData(edge: SketchEdge, hasExplicitMiss = false): boolean {
+  const { source, target, label, record } = edge;
   if (hasUserHitRate(target)) return false;
   // Every request calls a cache by default, so "always" means that requests require it.
   const isRequired = !hasExplicitMiss && userSettings(record)["condition"] === "always";
   const separate = separateDataOf(source);
-  return isRequired || hasAny(target.name, separate) || hasAny(label, separate);
+  return isRequired || hasAny(target.name, separate) || hasAny(label, separate) || onlyUpdates(edge);
 }
 
 export function hasUserHitRate({ record }: SketchNode): boolean {

@@ -4,6 +4,7 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { excluding, groupBy, unique } from "#src/core/util/collections.ts";
 import { forwards, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { carries, type Flow, isOrdinaryCall, isOverhead, limitToJourneys } from "./node-traffic.ts";
+import { isPassThrough } from "./pass-through.ts";
 import { leadsToBackend } from "./routing.ts";
 import { hasUserShare, isAdmissionCall, routedTargets } from "./weighted-calls.ts";
 
@@ -26,7 +27,7 @@ export function edgesOffPath(
     ? own.some((edge) => !isOverhead(edge))
     : caller.role === "server" && exclusive.length > 0;
   if (!diverges) return { skipped: [], exclusive: [] };
-  const needsStore = own.every(({ target }) => target.role === "cache");
+  const needsStore = own.every(({ target }) => target.role === "cache" && !isPassThrough(target));
   const skipped = old.filter(
     (edge) => isBranch(edge) && isApart(edge, own) && !(needsStore && takesQueries(edge.target)),
   );

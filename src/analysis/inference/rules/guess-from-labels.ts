@@ -147,6 +147,16 @@ export function labeledOperation({
   return reads === writes ? null : reads ? "read" : "write";
 }
 
+/** Whether a call to a cache is labeled as a write or as an event to record, so that it looks nothing up. */
+export function onlyUpdates(edge: SketchEdge): boolean {
+  const { label } = edge;
+  // "Cache page views" and "write-through" describe how a cache gets the data that its lookups find.
+  if (label.size === 0 || label.has("cache") || label.has("through")) return false;
+  // After a verb, as in "count views", a view is the event.
+  if ([...label].some((word, index) => reading.has(word) && (index === 0 || !everyRequest.has(word)))) return false;
+  return labeledOperation(edge) === "write" || hasAny(label, everyRequest);
+}
+
 /**
  * Returns true if the label implies batching, as in "per-minute totals". A fan-out such as "200 batches per job"
  * doesn't count.

@@ -13,6 +13,7 @@ import {
   isBackingKind,
   isReplication,
   isStore,
+  labelAlong,
   labelOf,
   type SketchEdge,
   type SketchNode,
@@ -104,10 +105,16 @@ function servesLogins(node: SketchNode): boolean {
   return productId === "keycloak" ? getsOnlyLogins(node) : productId == null && getsOnlyLogins(node, /password/i);
 }
 
-/** Whether every connection to a node is labeled as a login. */
-export function getsOnlyLogins({ incoming }: SketchNode, login = /password|\b(?:log|sign).?in/i): boolean {
-  const isLogin = ({ record: { name = "" } }: SketchEdge): boolean => login.test(name) && !/token|refresh/i.test(name);
-  return incoming.length > 0 && incoming.every(isLogin);
+const logins = /password|\b(?:log.?in|sign.?(?:in|up))/i;
+
+/** Whether a connection is labeled as a login or a sign-up. */
+export function isLogin(edge: SketchEdge, words = logins): boolean {
+  const label = labelAlong(edge);
+  return words.test(label) && !/token|refresh/i.test(label);
+}
+
+export function getsOnlyLogins({ incoming }: SketchNode, words = logins): boolean {
+  return incoming.length > 0 && incoming.every((edge) => isLogin(edge, words));
 }
 
 /** A CDN caches nothing in front of application code, unless the user states a TTL or a call on miss. */

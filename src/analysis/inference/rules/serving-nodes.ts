@@ -85,6 +85,12 @@ function forwardsCalls(node: SketchNode): boolean {
   return isCalled && node.outgoing.length > 0;
 }
 
+/** Whether a node authenticates users, by its type or because it's a service with a name such as "Auth". */
+export function isAuthService(node: SketchNode): boolean {
+  const kind = isService(node) ? parseName(node.record.name ?? "").kind : node.kind;
+  return kind === "authentication-service";
+}
+
 const authorizing = tokenize("authorize authorizer authenticate authz authn jwt opa");
 
 /** Whether routers call the node to check each request, and not as one of their targets. */
