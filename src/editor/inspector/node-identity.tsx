@@ -1,5 +1,5 @@
 import { BookOpen, MessageCircleQuestionMark, Replace } from "lucide-react";
-import { type JSX, useState } from "react";
+import { type JSX, useRef, useState } from "react";
 import { setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
@@ -7,8 +7,9 @@ import { setReason } from "#src/core/design/commands/decision-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
+import { applyKindFromName } from "#src/editor/shared/components/apply-kind-from-name.ts";
 import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
-import { defaultNodeName } from "#src/editor/shared/components/node-creation.ts";
+import { defaultNodeName, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -29,8 +30,20 @@ export interface NodeProps {
 
 /** Edits a component's name and type, and opens the type's reference page. */
 export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
-  const { run } = useSessionCommands();
+  const session = useSessionCommands();
   const [isPageOpen, setPageOpen] = useState(false);
+  /** The ID of the component that is getting its first name. */
+  const newId = useRef<string | null>(null);
+  function rename(name: string, oldName: string): string | null {
+    if (hasDefaultName(design, node.id) && node.name === oldName) newId.current = node.id;
+    return session.run("Rename", renameKeepingProduct, { id: node.id, name, oldName });
+  }
+  function applyFirstName(): void {
+    const id = newId.current;
+    newId.current = null;
+    // Change the type in a separate undo step, so that undoing it keeps the name.
+    if (id !== null) queueMicrotask(() => applyKindFromName(session, id, true));
+  }
   return (
     <InspectorGroup title="Name and type" summary={kind.title}>
       <FieldRow isWide>
@@ -39,7 +52,8 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
           value={node.name ?? ""}
           placeholder={node.id}
           ifEmpty={() => defaultNodeName(design, node.id)}
-          onCommit={(name, oldName) => run("Rename", renameKeepingProduct, { id: node.id, name, oldName })}
+          onCommit={rename}
+          onLeave={applyFirstName}
         />
       </FieldRow>
       {kind.isContainer ? null : <DescriptionField node={node} />}

@@ -9,8 +9,8 @@ import type { Command, Design, DesignEdge, Journey } from "#src/core/design/docu
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
-import { applyKindFromName } from "#src/editor/canvas/text/apply-kind-from-name.ts";
 import { finishTracing, openForkOf, withForkAnswer, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
+import { applyKindFromName } from "#src/editor/shared/components/apply-kind-from-name.ts";
 import { createNode } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { addEntity } from "#src/editor/shared/data-model/entity-editor.tsx";

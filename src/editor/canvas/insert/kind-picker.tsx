@@ -2,6 +2,7 @@ import type { ComponentChoice } from "#src/core/component-api/component-search.t
 import type { Command } from "#src/core/design/document.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
+import { changeKindAndName } from "#src/editor/shared/components/apply-kind-from-name.ts";
 import { createNode, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { NodeSuggestionList } from "#src/editor/shared/components/node-suggestion-list.tsx";
 import { suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
@@ -9,7 +10,6 @@ import { applyPreset } from "#src/editor/shared/components/product-commands.ts";
 import { useBox, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";
-import { changeKindAndName } from "../text/apply-kind-from-name.ts";
 import { AnchoredPopover } from "./anchored-popover.tsx";
 
 /**

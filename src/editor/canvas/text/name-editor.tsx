@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
+import { applyKindFromName } from "#src/editor/shared/components/apply-kind-from-name.ts";
 import { hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
@@ -8,7 +9,6 @@ import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { directionOf } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
 import { useSelectedField } from "../use-selected-field.ts";
-import { applyKindFromName } from "./apply-kind-from-name.ts";
 import { applyTypedValues, readTypedName } from "./typed-name.ts";
 
 interface NameEditorProps {

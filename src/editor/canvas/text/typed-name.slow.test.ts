@@ -4,10 +4,10 @@ import { productsOf } from "#src/analysis/appearance/products-of.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { required } from "#src/core/util/required.ts";
+import { applyKindFromName } from "#src/editor/shared/components/apply-kind-from-name.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
-import { applyKindFromName } from "./apply-kind-from-name.ts";
 import { applyTypedValues, readTypedName } from "./typed-name.ts";
 
 const plainBox = applyTextSyntax("Plain box").design;

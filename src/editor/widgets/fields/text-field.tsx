@@ -14,6 +14,7 @@ interface TextFieldProps extends Omit<FieldProps, "label"> {
   readonly ifEmpty?: (before: string) => string;
   /** Commits on Enter or blur instead. */
   readonly isDeferred?: boolean;
+  readonly onLeave?: () => void;
   readonly multiline?: boolean;
   readonly placeholder?: string;
   readonly maxLength?: number;
@@ -28,6 +29,7 @@ export function TextField({
   onCommit,
   ifEmpty = () => "",
   isDeferred = false,
+  onLeave,
   multiline = false,
   placeholder,
   maxLength,
@@ -42,6 +44,7 @@ export function TextField({
     isDeferred,
     commit: (text, before) => onCommit(text, before) ?? null,
     normalize: (text, before) => (multiline ? text.trimEnd() : text.trim()) || ifEmpty(before),
+    ...(onLeave && { onLeave }),
   });
   const displayedError = editor.error ?? error;
   const shared = {

@@ -23,16 +23,25 @@ test("sets a new component's type from its name, and undo keeps the name", () =>
   expect(session.store.getState().design.nodes.get("service")).toMatchObject({ name: "seat cache", kind: "service" });
 });
 
-test("keeps a new service whose name could mean a worker, and offers the change", () => {
-  const session = sessionAfterRename("service (service)", "service", "HL7 listener");
-  expect(kindOf(session, "service")).toBe("service");
+test("lets the name of a new service decide its type, as a guess, and keeps the settings that fit", () => {
+  const { design } = sessionAfterRename("service (service) x4", "service", "Auth").store.getState();
+  expect(design.nodes.get("service")).toMatchObject({
+    kind: "authentication-service",
+    settings: { instances: 4 },
+    guessed: { kind: "name" },
+  });
+});
+
+test("keeps a specific type whose name suggests another, and offers the change", () => {
+  const session = sessionAfterRename("foo (serverless-function)", "foo", "HL7 listener");
+  expect(kindOf(session, "foo")).toBe("serverless-function");
   expect(session.store.getState().notice?.action?.label).toBe("Change to Worker");
 });
 
-test("only suggests the type if the component already has a name or settings", () => {
+test("only suggests the type if the component already has a name, or settings that would be lost", () => {
   for (const session of [
     sessionAfterRename("api (service)", "api", "postgres", false),
-    sessionAfterRename("api (service) x4", "api", "postgres"),
+    sessionAfterRename("api (service, authorizesRequests: true)", "api", "postgres"),
   ]) {
     expect(kindOf(session, "api")).toBe("service");
     const suggestion = session.store.getState().notice?.action;
