@@ -313,14 +313,14 @@ describe("network", () => {
 });
 
 describe("validation that depends on component types", () => {
-  test("reports the JSON paths of a connection to a group and a miss condition without a cache", () => {
+  test("reports the JSON paths of a connection to a group and a hit condition without a cache", () => {
     const result = compileDesign(
       designOf(
         [client, api, ["z", "network"]],
         [
           ["c", "api"],
           ["api", "z"],
-          ["c", "c", { condition: "miss" }],
+          ["c", "c", { condition: "hit" }],
         ],
       ),
       catalog,
