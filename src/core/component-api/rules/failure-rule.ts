@@ -39,8 +39,8 @@ export interface Rule {
    */
   readonly reads?: "today" | "spare-capacity";
   /**
-   * By default, a rule sees each row of the journey table as a journey. Set this if it checks what the user stated
-   * about a whole journey, such as an SLO or the entities that it uses.
+   * By default, a rule sees each row of the journey table as a journey. Set this if it checks what the user set
+   * for a whole journey, such as an SLO or the entities that it uses.
    */
   readonly readsTotals?: true;
   /** A citation for the failure mode. */
