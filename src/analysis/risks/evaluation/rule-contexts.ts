@@ -6,9 +6,9 @@ import { relievedAnalysis } from "#src/analysis/what-if/relieved.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { itemById } from "#src/core/util/item-by-id.ts";
 import { createDesignFacts } from "./design-facts.ts";
 import { querySolver } from "./query-solver.ts";
+import { solveJourneys } from "./solve-journeys.ts";
 import { outageSolver } from "./solve-outages.ts";
 import type { StructureContext } from "./structural-rule.ts";
 
@@ -63,12 +63,4 @@ function contextOfRows(
   if (rows === null || ofRows === null) return totals;
   const data = { ...totals.report.data, journeys: ofRows.data.journeys };
   return createContext(rows, { ...ofRows, data }, totals);
-}
-
-/** Returns `report` with the journeys of another analysis of the same traffic. Null if that has no solution. */
-function solveJourneys(analysis: PreparedAnalysis, report: AnalysisReport): AnalysisReport | null {
-  const { isUnsolved, journeys, data } = reportAt(analysis, report.load, briefOptions);
-  if (isUnsolved === true) return null;
-  // A simulation may have refined the journeys of `report`.
-  return { ...report, data, journeys: journeys.map((journey) => itemById(report.journeys, journey.id) ?? journey) };
 }
