@@ -1,20 +1,18 @@
 import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
+import { unlistedCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { journeyHasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import { picksOneTarget } from "#src/analysis/compile/resolve/copies.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import { connectionRatesOf, meetsRate } from "#src/analysis/paths/connection-rates.ts";
-import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { additionalEdgeIds, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { applyEach, omit } from "#src/core/design/commands/command-result.ts";
-import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { receivedBy } from "./rate-warnings.ts";
 import type { TrafficWarning } from "./traffic-warnings.ts";
@@ -54,9 +52,8 @@ function describeIgnoredAlways(design: Design, edge: DesignEdge): Description | 
 
 /** Whether a request makes this call instead of its caller's other calls. */
 function isRoutingChoice(design: Design, { id, source }: DesignEdge): boolean {
-  const call = routableEdges(design, source).find(({ edge }) => edge.id === id);
-  if (call === undefined || call.isAdmissionCheck) return false;
-  return picksOneTarget(call.source) || call.source.kind.role === "source" || forwardsRequests(design, call.source);
+  const isRoutable = routableEdges(design, source).some(({ edge }) => edge.id === id);
+  return isRoutable && !additionalEdgeIds(design, source).includes(id);
 }
 
 function isIdle(design: Design, { id, source }: DesignEdge): boolean {
@@ -88,8 +85,7 @@ function describeUnlisted(design: Design, edge: DesignEdge): Description | null 
 
 /** Returns the calls that a journey would make over a connection if its route didn't list the caller. */
 function callsWithoutRoute(design: Design, journey: Journey, { id, source }: DesignEdge): readonly RouteCall[] {
-  const unlisted = withRecord(design, "journeys", withListedCalls(journey, source, null));
-  const calls = journeyCallsOf(unlisted, catalog, journey.id, source);
+  const calls = unlistedCallsOf(design, catalog, journey, source);
   return calls.filter(({ edge }) => edge === id).map((call) => omit(call, "parallel"));
 }
 

@@ -1,6 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/analysis/compile/journey-calls.ts";
 import { followsPaths } from "#src/analysis/compile/resolve/call-paths.ts";
+import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
+import { picksOneTarget } from "#src/analysis/compile/resolve/copies.ts";
 import { isListable } from "#src/analysis/compile/resolve/listed-calls.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
@@ -28,6 +30,19 @@ export function forwardsRequests(design: Design, { node, kind, expectations }: R
   if (kind.role === "server" && !proxyKinds.has(kind.id)) return isFrontend(design, routableEdges(design, node.id));
   const isForwarder = kind.role === "router" || proxyKinds.has(kind.id);
   return isForwarder && expectations.callsAllTargets !== true && routableEdges(design, node.id).length > 0;
+}
+
+/** Whether a request makes a call in addition to the caller's other calls, and not instead of one. */
+function isAdditional(design: Design, call: ResolvedEdge): boolean {
+  const { source, isAdmissionCheck } = call;
+  const picks = picksOneTarget(source) || source.kind.role === "source" || forwardsRequests(design, source);
+  const isSideCall = source.kind.role !== "broker" && !callerWaits(call);
+  return !picks || isAdmissionCheck || isSideCall;
+}
+
+export function additionalEdgeIds(design: Design, caller: string): readonly string[] {
+  const additional = routableEdges(design, caller).filter((call) => isAdditional(design, call));
+  return additional.map(({ edge }) => edge.id);
 }
 
 /** Whether a service's only calls are a guessed split of its requests among different services. */

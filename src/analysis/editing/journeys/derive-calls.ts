@@ -31,7 +31,7 @@ export function deriveCalls(before: Design, edited: Design): Design {
 }
 
 /** Returns a design whose routes spell out their `skips` and `overrides`. It has the same rates. */
-export const withRouteMarks: (design: Design) => Design = memoize((design: Design) => mapEntries(design, markedEntry));
+const withRouteMarks: (design: Design) => Design = memoize((design: Design) => mapEntries(design, markedEntry));
 
 function followConnection(list: CallList, call: RouteCall): RouteCall {
   if (call.joined === true) return call;

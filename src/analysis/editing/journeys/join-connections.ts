@@ -1,11 +1,11 @@
 import { catalog } from "#library/catalog.ts";
 import { unlistedCallsOf } from "#src/analysis/compile/journey-calls.ts";
-import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { additionalEdgeIds, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { divideSetCall } from "./divide-set-calls.ts";
-import { additionalEdgeIds, type CallList, edgeIdsOf } from "./route-marks.ts";
+import { type CallList, edgeIdsOf } from "./route-marks.ts";
 
 type Calls = readonly RouteCall[];
 

@@ -1,7 +1,4 @@
-import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
-import { picksOneTarget } from "#src/analysis/compile/resolve/copies.ts";
-import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { additionalEdgeIds, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { omit, withField } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
@@ -14,19 +11,6 @@ export interface CallList {
   readonly design: Design;
   readonly journey: Journey;
   readonly entry: RouteEntry;
-}
-
-/** Whether a request makes a call in addition to the caller's other calls, and not instead of one. */
-function isAdditional(design: Design, call: ResolvedEdge): boolean {
-  const { source, isAdmissionCheck } = call;
-  const picks = picksOneTarget(source) || source.kind.role === "source" || forwardsRequests(design, source);
-  const isSideCall = source.kind.role !== "broker" && !callerWaits(call);
-  return !picks || isAdmissionCheck || isSideCall;
-}
-
-export function additionalEdgeIds(design: Design, caller: string): readonly string[] {
-  const additional = routableEdges(design, caller).filter((call) => isAdditional(design, call));
-  return additional.map(({ edge }) => edge.id);
 }
 
 export function edgeIdsOf(calls: readonly RouteCall[]): readonly string[] {

@@ -4,7 +4,7 @@ import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
 import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { edgeUsesOf, reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
-import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { additionalEdgeIds, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { type CommandResult, omit, rejectUnknownId, withField } from "#src/core/design/commands/command-result.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
@@ -12,7 +12,13 @@ import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type FollowedKey, followedKeys, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
+import {
+  type FollowedKey,
+  followedKeys,
+  listedCalls,
+  type RouteCall,
+  type RouteEntry,
+} from "#src/core/design/route.ts";
 import { excluding, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
@@ -21,7 +27,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { listCalls } from "./call-commands.ts";
 import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
 import { withImpliedFields } from "./implied-calls.ts";
-import { additionalEdgeIds, edgeIdsOf, markedEntry } from "./route-marks.ts";
+import { edgeIdsOf, markedEntry } from "./route-marks.ts";
 import type { ConnectionRate } from "./set-connection-rate.ts";
 
 export interface JourneyCall {
