@@ -169,7 +169,7 @@ export class Editor {
     return true;
   }
 
-  /** Adds a line to the text pane, or corrects the one that has the typo. */
+  /** Adds a line to the text pane, or replaces the `wrong` text with it. */
   private type(line: string, wrong?: string): true {
     const { text } = showText(this.design);
     const typed = wrong !== undefined && text.includes(wrong) ? text.replace(wrong, line) : `${text}\n${line}`;
@@ -257,7 +257,8 @@ export class Editor {
 
   private useEntity({ journey, by }: Extract<Step, { do: "uses" }>): boolean {
     const { name, operation, entity } = journey;
-    if (by === "text" && this.named(journey)) return this.type(`journey "${name}": ${operation}s "${entity}"`);
+    const [header] = new RegExp(`^journey "?${name}"?: [^{\\n]*[^{\\s]`, "m").exec(showText(this.design).text) ?? [];
+    if (by === "text" && header) return this.type(`${header}, ${operation}s "${entity}"`, header);
     const journeyId = this.rowId(journey);
     if (journeyId === null) return false;
     const entityId = [...this.design.entities.values()].find((each) => each.name === entity)?.id ?? "";
