@@ -253,9 +253,15 @@ describe("an explicit mix", () => {
   });
 
   test("of one service takes its rates from the table", () => {
-    const design = run(sketchFrom("shoppers reads 900/s -> lb -> api"), typeCell("api", "read", 50));
+    const design = run(sketchFrom("shoppers reads 900/s -> api"), typeCell("api", "read", 50));
     expect(mixOf(design)).toEqual([50, 0]);
     expect(warningsOf(design)).toEqual([]);
+  });
+
+  test("keeps its total behind a router, which can get a second service later", () => {
+    const design = run(sketchFrom("shoppers reads 900/s -> lb -> api"), typeCell("api", "read", 50));
+    expect(mixOf(design)).toEqual([50, 0]);
+    expect(warningsOf(design)).toMatchObject([{ fix: expect.stringContaining("50") }]);
   });
 });
 
