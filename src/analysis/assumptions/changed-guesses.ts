@@ -4,6 +4,7 @@ import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/do
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, nodeName } from "#src/core/design/names.ts";
+import { journeysFrom } from "#src/core/design/queries.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -25,9 +26,12 @@ export function describeChangedGuesses(before: Design, edited: Design, after: De
   const isUntouched = (table: "nodes" | "edges" | "journeys", id: string): boolean =>
     before[table].has(id) && sameJson(before[table].get(id), edited[table].get(id));
   const oldRates = rateGuesses(edited);
+  // An edit of one of a client's rates is meant to move the others.
+  const isClientUntouched = (id: string): boolean =>
+    journeysFrom(edited, edited.journeys.get(id)?.source ?? "").every((each) => isUntouched("journeys", each.id));
   const rates = rateGuesses(after).filter(
     ({ record, label }) =>
-      isUntouched("journeys", record) && oldRates.some((old) => old.record === record && old.label !== label),
+      oldRates.some((old) => old.record === record && old.label !== label) && isClientUntouched(record),
   );
   const components = [...after.nodes.values()].flatMap((node) => {
     const old = edited.nodes.get(node.id);

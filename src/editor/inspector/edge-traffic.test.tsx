@@ -134,11 +134,12 @@ test("0 leaves a call out of a journey, and an amount adds one that it doesn't m
   expect(rateInto("Two")).toBe(0);
 });
 
-test("a journey's count doesn't clear the connection's rate", async () => {
+test("a journey can only leave a connection that has a rate, which then still holds", async () => {
   const { rateInto, selectRow } = await inspect(storedDesign("service", { ratePerSecond: 50 }, {}), "Front", "One");
   selectRow("Buy");
-  expect(await enter("Amount in Buy", "5/s")).toHaveAccessibleDescription(/has one rate for all journeys/);
-  await enter("Amount in Buy", "x3");
+  for (const amount of ["5/s", "x3"])
+    expect(await enter("Amount in Buy", amount)).toHaveAccessibleDescription(/has one rate for all.+to change it\.$/);
+  await enter("Amount in Buy", "0");
   expect(rateInto("One")).toBe(50);
 });
 

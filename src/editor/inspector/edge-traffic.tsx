@@ -55,14 +55,21 @@ export function AmountInput({ design, edge, form }: EdgeTrafficProps): JSX.Eleme
 
 const beforeRouting = "beforeRouting";
 
-/** "Before routing" and a condition replace each other. */
-const setCondition: Command<{ readonly id: string; readonly value: JsonValue | undefined }> = (
-  design,
-  { id, value },
-) => {
-  const settings = value === beforeRouting ? { beforeRouting: true } : { condition: value };
-  return applyEach(design, ["condition", beforeRouting] as const, (current, key) =>
-    setEdgeSetting(current, { id, key, value: settings[key] }),
+interface ConditionArgs {
+  readonly edge: DesignEdge;
+  readonly value: JsonValue | undefined;
+}
+
+/** "Before routing" and a condition replace each other. A call that isn't routed has a count instead of a weight. */
+const setCondition: Command<ConditionArgs> = (design, { edge, value }) => {
+  const { weight } = userSettings(edge);
+  const unweighted = typeof weight === "number" && weight < 1 && { weight: undefined, calls: weight };
+  const settings =
+    value === beforeRouting
+      ? { condition: undefined, beforeRouting: true, ...unweighted }
+      : { condition: value, beforeRouting: undefined };
+  return applyEach(design, Object.entries(settings), (current, [key, each]) =>
+    setEdgeSetting(current, { id: edge.id, key, value: each }),
   );
 };
 
@@ -77,8 +84,7 @@ export function ConditionInput({ design, edge, form }: EdgeTrafficProps): JSX.El
     ...form,
     fields: fieldsNamed("condition", ({ choices }) => ({ choices: [...(choices ?? []), ...added] })),
     ...(showsBefore && { values: { condition: beforeRouting }, guessed: rule ? { condition: rule } : {} }),
-    onChange: (_, value) =>
-      run(`Set condition of ${connectionName(design, edge)}`, setCondition, { id: edge.id, value }),
+    onChange: (_, value) => run(`Set condition of ${connectionName(design, edge)}`, setCondition, { edge, value }),
   };
   return <SettingInput form={conditionForm} name="condition" note={isBefore && !showsBefore && "before routing"} />;
 }

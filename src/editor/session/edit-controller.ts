@@ -66,7 +66,7 @@ export interface EditController
 type EditProblem = Pick<Problem, "message"> & Partial<Problem>;
 
 function describeProblem({ message, expected }: EditProblem): string {
-  return expected === undefined ? message : `${message} Expected ${expected}.`;
+  return expected ? `${message} Expected ${expected}.` : message;
 }
 
 /** Applies all changes to the design: user commands, which can be undone, and loaded or remote changes. */

@@ -11,6 +11,7 @@ import { required } from "#src/core/util/required.ts";
 import { connect } from "#src/editor/canvas/edges/connect-gesture.ts";
 import { finishTracing, openForkOf, withForkAnswer, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
 import { createNode } from "#src/editor/shared/components/node-creation.ts";
+import { applyRate } from "#src/editor/shared/journeys/edit-rate.ts";
 import type { Trace } from "#src/editor/shared/journeys/trace-state.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { openEditableSession } from "#tests/support/editor/editable-session.ts";
@@ -50,6 +51,9 @@ function open(text: string) {
     },
     set(from: string, to: string, key: string, value: string | number | boolean | undefined) {
       expect(session.run("Set", setEdgeSetting, { id: edgeId(from, to), key, value })).toBeNull();
+    },
+    setAmount(from: string, to: string, text: string) {
+      expect(applyRate(session, required(session.getDesign().edges.get(edgeId(from, to)), to), text)).toBeNull();
     },
     /** Returns the number of questions. */
     trace(journeyId: string, clicks: readonly string[], answer: "check" | "request" = "check"): number {
@@ -188,6 +192,35 @@ journey Book: writes 40/s { app -> booking }`;
   test("gets every request if it's set to Always", () => {
     const text = readFileSync(new URL("always.line.txt", import.meta.url), "utf8");
     expect(open(text).rates("auth", "scheduling", "chart")).toEqual([1000, 500, 500]);
+  });
+
+  test("gets every request if it's set to Always and to 100%, in either order", () => {
+    const steps = [
+      (editor: ReturnType<typeof open>) => editor.set("gateway", "a", "condition", "always"),
+      (editor: ReturnType<typeof open>) => editor.setAmount("gateway", "a", "100%"),
+    ];
+    for (const order of [steps, steps.toReversed()]) {
+      const editor = open("app 900/s -> gateway -> a (service), b (service), c (service)");
+      for (const step of order) step(editor);
+      expect(editor.rates("a", "b", "c")).toEqual([900, 450, 450]);
+    }
+  });
+
+  test("leaves the percentages of the routes as they are", () => {
+    const editor = open(`app 2000/s -> gateway -> check (service): always
+gateway -> a (service): 70%; gateway -> b (service): 30%`);
+    expect(editor.rates("check", "a", "b")).toEqual([2000, 1400, 600]);
+  });
+
+  test("isn't a copy of another one", () => {
+    const editor = open(`${clinic}\ngateway -> records: before routing\ngateway -> plan (service): before routing`);
+    expect(editor.rates("records", "plan", "chart")).toEqual([190, 190, 150]);
+  });
+
+  test("isn't offered for a service that other requests are routed to", () => {
+    const editor = open(clinic);
+    expect(editor.trace("open", ["gateway", "booking", "chart"])).toBe(0);
+    expect(editor.rates("gateway", "booking", "chart")).toEqual([340, 190, 150]);
   });
 
   test("can be typed", () => {

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
+import { onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
 import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
-import { setRate } from "#src/core/design/commands/journey-commands.ts";
+import { setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { required } from "#src/core/util/required.ts";
 import { finishTracing, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
@@ -151,4 +152,22 @@ test("tracing a write keeps its auth check a read", () => {
   finishTracing(editor.session, trace);
   expect([...editor.design.journeys.values()].filter(({ route }) => route !== undefined)).toHaveLength(1);
   expect(callRatesByTarget(editor.design)).toEqual(expectedRates);
+});
+
+test("naming its rows changes no rate, and ties no connection to a name", () => {
+  const editor = enter(facts);
+  const rename: Command<{ journeyId: string; name: string }> = (design, { journeyId, name }) =>
+    updateJourney(design, { journey: { ...required(design.journeys.get(journeyId), journeyId), name } });
+  for (const [client, service, operation, name] of [
+    ["Patient app", "Scheduling", "read", "Search slots"],
+    ["Patient app", "Booking", "write", "Book visit"],
+    ["Clinician console", "Chart", "read", "Open chart"],
+    ["Home devices", "Vitals ingest", "write", "Upload vitals"],
+  ] as const) {
+    const journeyId = editor.rowId(client, service, operation);
+    expect(editor.session.run("Rename", onRow(rename), { journeyId, name })).toBeNull();
+    expect(callRatesByTarget(editor.design)).toEqual(expectedRates);
+  }
+  const rules = [...editor.design.edges.values()].flatMap(({ guessed = {} }) => Object.values(guessed));
+  expect(rules).not.toContain("journey-name");
 });

@@ -75,11 +75,14 @@ describe("a stored design", () => {
   });
 });
 
-test("leaves a journey where it was if a new journey changes the router's guesses", () => {
-  const before = sketchFrom("users reads 100/s -> gateway -> catalog service, checkout service");
-  const { design } = editDesign(before, { text: "users writes 10/s" });
-  read([], design).expectRate("gateway", "catalog service", 50);
-  read([], design).expectRate("gateway", "checkout service", 60);
+test("reads a later journey as if it had been there, and reports the guess that it changed", () => {
+  const services = "gateway -> catalog service, checkout service";
+  const { design, notes } = editDesign(sketchFrom(`users reads 100/s -> ${services}`), { text: "users writes 10/s" });
+  for (const each of [design, sketchFrom(`users reads 100/s writes 10/s -> ${services}`)]) {
+    read([], each).expectRate("gateway", "catalog service", 100);
+    read([], each).expectRate("gateway", "checkout service", 10);
+  }
+  expect(notes.join(" ")).toContain("Gateway → Checkout service");
 });
 
 describe("a write label on one of a router's branches", () => {

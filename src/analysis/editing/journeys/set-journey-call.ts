@@ -9,7 +9,7 @@ import { type CommandResult, omit, rejectUnknownId, withField } from "#src/core/
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
-import { userSettings } from "#src/core/design/guesses.ts";
+import { checkRule, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
 import {
@@ -78,10 +78,11 @@ export const setJourneyCall: Command<SetJourneyCallArgs> = (design, { rate, ...a
   const journey = journeyName(design, journeyId);
   if (!reachedBy(design, journeyId).has(edge.source))
     return refuse(`${journey} doesn't reach ${nodeName(design, edge.source)}. Deselect it to change the connection.`);
+  // The connection's rate would rescale any amount but 0.
+  if (edge.settings?.["ratePerSecond"] !== undefined && !Object.values(rate).includes(0))
+    return refuse(`${connectionName(design, edge)} has one rate for all journeys. Deselect ${journey} to change it.`);
   if (!("perSecond" in rate))
     return finishRouteEdit(design, journeyId, setCount(design, at, "calls" in rate ? rate.calls : rate.fraction));
-  if (edge.settings?.["ratePerSecond"] !== undefined)
-    return refuse(`${connectionName(design, edge)} has one rate for all journeys. Deselect ${journey} to change it.`);
   // A count multiplies the requests that meet the call's condition, but a percentage can be of all requests.
   const count = rate.perSecond / rateAddedBy(design, at, 1);
   const calls = count >= 1 ? count : rate.perSecond / (4 * rateAddedBy(design, at, 0.25));
@@ -146,8 +147,10 @@ function withCount(design: Design, { journeyId, edge }: JourneyCall, old: RouteC
   const isShare = count < 1 && followed.condition === "always";
   const wasShare = Number(old.calls) < 1 && old.condition === "always";
   const condition = isShare || wasShare ? followed.condition : old.condition;
-  const call = withField(omit(omit(old, "joined"), "weight"), "condition", condition);
-  // A listed call gets only stated values from its connection, so it must keep a guessed operation itself.
+  // A listed call must keep a guessed operation itself, except that an auth check stays a read.
+  const isCheck = old.joined === true && edge.guessed?.["operation"] === checkRule;
+  const stated = withField(omit(omit(old, "joined"), "weight"), "operation", isCheck ? undefined : old.operation);
+  const call = withField(stated, "condition", condition);
   const isOwn = (key: FollowedKey): boolean =>
     key === "calls" || (key === "condition" && isShare) || (call[key] !== undefined && call[key] !== followed[key]);
   return { ...withField(call, "calls", count === 1 ? undefined : count), overrides: followedKeys.filter(isOwn) };

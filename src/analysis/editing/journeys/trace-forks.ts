@@ -9,6 +9,8 @@ import {
   routableEdges,
 } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { ownField } from "#src/core/design/json-value.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 
 /** One step of a traced path. Routers and proxies can lie between the two components. */
@@ -43,8 +45,16 @@ function routerHopsOf(design: Design, { callerId, targetId }: TracedCall): reado
   return hops.filter((hop) => forwardsRequests(design, hop.source) && callerWaits(hop));
 }
 
+/** Whether the user routed other requests to a step's target, so that it can't be a call before routing. */
+function isDestination(design: Design, journeyId: string, { targetId }: TracedCall, { edge }: ResolvedEdge): boolean {
+  return [...design.journeys.values()].some((journey) => {
+    if (Number(ownField(journey.serviceRates ?? {}, targetId)) > 0) return true;
+    return journey.id !== journeyId && listedCalls(journey, edge.source)?.some((call) => call.edge === edge.id);
+  });
+}
+
 /** Returns the fork that the last step makes, or null. A service that calls back through the router makes none. */
-export function findFork(design: Design, calls: Calls): Fork | null {
+export function findFork(design: Design, journeyId: string, calls: Calls): Fork | null {
   const last = calls.at(-1);
   if (last === undefined) return null;
   const exitsOf = (call: TracedCall): readonly ResolvedEdge[] =>
@@ -57,7 +67,8 @@ export function findFork(design: Design, calls: Calls): Fork | null {
     if (upstream.includes(earlier.targetId) || !upstream.includes(earlier.callerId)) continue;
     const forked = exitsOf(earlier).filter((hop) => {
       const rivals = exits.filter(({ source }) => source === hop.source);
-      return rivals.length > 0 && !rivals.some((rival) => leadToCopies(design, rival, hop));
+      const isOther = rivals.length > 0 && !rivals.some((rival) => leadToCopies(design, rival, hop));
+      return isOther && !isDestination(design, journeyId, earlier, hop);
     });
     const routerId = forked[0]?.edge.source;
     if (routerId !== undefined)
@@ -67,9 +78,9 @@ export function findFork(design: Design, calls: Calls): Fork | null {
 }
 
 /** Returns the IDs of the connections that the user said are calls before routing. */
-export function answeredChecks(design: Design, calls: Calls): readonly string[] {
+export function answeredChecks(design: Design, journeyId: string, calls: Calls): readonly string[] {
   return calls.flatMap(({ fork }, index) =>
-    fork === "check" ? (findFork(design, calls.slice(0, index + 1))?.edgeIds ?? []) : [],
+    fork === "check" ? (findFork(design, journeyId, calls.slice(0, index + 1))?.edgeIds ?? []) : [],
   );
 }
 

@@ -7,7 +7,8 @@ function isStatedAlways({ values, rules }: SketchEdge): boolean {
 /** At a gateway, Always can only mean a call in addition to the one that it routes, unless every target says it. */
 export function guessCallsBeforeRouting({ edges }: Sketch): void {
   for (const edge of edges) {
-    const isRouted = edge.source.kind === "api-gateway" && isSync(edge) && !edge.values.has("weight");
+    const hasShare = (edge.values.get("weight") ?? 1) !== 1;
+    const isRouted = edge.source.kind === "api-gateway" && isSync(edge) && !hasShare;
     if (!isRouted || !isStatedAlways(edge) || edge.source.outgoing.every(isStatedAlways)) continue;
     guess(edge, "beforeRouting", true, "check");
   }

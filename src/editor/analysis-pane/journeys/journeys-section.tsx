@@ -49,9 +49,10 @@ export function JourneysSection(): ReactElement {
   }, [addedId]);
   const clients = trafficTableOf(design);
   const lines = clients.flatMap((client) => client.lines);
+  const used = lines.filter((line) => !isEmptyRemainder(design, line));
   const failingKeys = useSession(
     useShallow(({ headline }) =>
-      lines.flatMap((line) => (idsIn(line).some((id) => p99Of(headline, id).problem !== null) ? line.key : [])),
+      used.flatMap((line) => (idsIn(line).some((id) => p99Of(headline, id).problem !== null) ? line.key : [])),
     ),
   );
   if (design.journeys.size === 0) {
@@ -62,7 +63,6 @@ export function JourneysSection(): ReactElement {
     );
   }
   const selected = lines.find((line) => selectedId !== null && idsIn(line).includes(selectedId));
-  const used = lines.filter((line) => !isEmptyRemainder(design, line));
   const busiest = used.toSorted(descending(rateOf)).slice(0, maxLines);
   const extraKeys = [...failingKeys, ...pinnedKeys];
   const shown = lines.filter(

@@ -54,8 +54,8 @@ function makesCalls(design: Design, id: string): boolean {
 }
 
 /** Returns the fork that the user must decide before the trace goes on, or null. */
-export function openForkOf(design: Design, { calls }: Trace): Fork | null {
-  return calls.at(-1)?.fork === undefined ? findFork(design, calls) : null;
+export function openForkOf(design: Design, { journeyId, calls }: Trace): Fork | null {
+  return calls.at(-1)?.fork === undefined ? findFork(design, journeyId, calls) : null;
 }
 
 export function withForkAnswer(trace: Trace, fork: NonNullable<TracedCall["fork"]>): Trace {
