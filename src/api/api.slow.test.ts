@@ -98,11 +98,14 @@ test("edit keeps what it doesn't mention, and puts a new component in free space
   expect({ ...after, nodes: [], edges: after.edges?.slice(0, -1) }).toEqual({ ...before, nodes: [] });
 });
 
-test("edit keeps routes and a removed group's members, and compare reports an unused connection", () => {
+test("edit keeps a removed group's members, and adds a new connection to the routes", () => {
   const before = readDesign("core { api }\njourney Buy: writes 5/s {\nweb -> api -> pg\n}");
   const after = edit(before, { remove: "core", text: "api -> fraud service" }).design;
   expect(compare(before, edit(before, { text: "api x8" }).design).changes[0]?.text).toBe("API: auto → 8 instances");
-  expect(after.journeys).toEqual(before.journeys);
-  expect(compare(before, after).warnings).toEqual([expect.stringContaining("No journey uses API → Fraud service")]);
+  expect(edit(before, { remove: "core" }).design.journeys).toEqual(before.journeys);
+  expect(after.journeys[0]?.route?.at(-1)?.calls).toMatchObject([{ edge: "api-to-postgresql" }, { joined: true }]);
+  expect(compare(before, after).warnings).toEqual([]);
+  const skipped = edit(after, { text: "journey Buy { web -> api -> pg }" }).design;
+  expect(compare(before, skipped).warnings).toEqual([expect.stringContaining("No journey uses API → Fraud service")]);
   expect(edit(before, { text: "admins 1M DAU -> api" }).notes.join()).toContain("assumes 20 requests");
 });

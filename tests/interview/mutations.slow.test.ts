@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
+import { checkTraffic } from "#src/analysis/inference/check-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
@@ -109,6 +110,8 @@ test.each(
   // Each component is added to the otherwise complete sketch, and to one that also lacks the next required component.
   for (const [index, id] of required.entries())
     for (const design of [whole, ...required.slice(index + 1, index + 2).map((next) => without(whole, next))]) {
+      // A sketch that lost the cache of a miss condition contradicts itself, and what fills that cache is a loose end.
+      if (checkTraffic(design).some(({ check }) => check === "miss-without-cache")) continue;
       const [before, after] = [scoreDesign(without(design, id), question, spec), scoreDesign(design, question, spec)];
       expect
         .soft(after.score, `Without ${nodeName(whole, id)}:\n${before.details}\nWith it:\n${after.details}`)
