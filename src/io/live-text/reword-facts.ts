@@ -48,7 +48,8 @@ function reword(typed: string, phrase: Phrase, table: FactTable, mismatches: rea
     const { design, problems } = readAlone([phrase.before, text, phrase.after].join(""));
     const [facts = []] = explicitFacts(design)[table].values();
     const counts = [explicitFacts(design).journeys.size, problems.filter(({ isNote }) => !isNote).length];
-    return new Map([...facts, ["", [...design.nodes.keys(), ...counts]]]);
+    const skipped = problems.flatMap(({ skippedName }) => skippedName ?? []);
+    return new Map([...facts, ["", [...design.nodes.keys(), ...skipped, ...counts]]]);
   };
   const own = read(typed);
   const wrong = mismatches.filter(({ path, wanted }) => own.has(path) && !sameJson(own.get(path), wanted));

@@ -22,6 +22,7 @@ import type { Draft } from "./design-draft.ts";
 import { canReplicate } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
 import type { CallOptions, ParsedArrow, ParsedEndpoint, TextRange, Warn } from "./parsed-text.ts";
+import { isOnlyFact } from "./phrases/absorbed-facts.ts";
 
 /** An arrow from one component or group to another. */
 export interface PlannedEdge extends Omit<ParsedEndpoint, "nodeIndex">, Pick<ParsedArrow, "at" | "meaning"> {
@@ -245,7 +246,7 @@ export class EdgePlanner {
   }
 
   #draw(planned: PlannedEdge): readonly string[] {
-    const { meaning, at, isLiteral, isFallback, flow, source, target } = planned;
+    const { meaning, at, isLiteral, isRemark, isFallback, flow, source, target } = planned;
     if (source === target && meaning !== "shows")
       this.#warn({ at, text: "A component can't call itself, so this connection is display-only.", isNote: true });
     const isDisplayOnly = meaning === "shows" || this.#touchesEmptyGroup(source, target, at);
@@ -256,11 +257,12 @@ export class EdgePlanner {
       ...(isFallback === true && { condition: "fallback" }),
       ...flow?.settings,
     };
-    const existing = this.#findExisting(planned, isDisplayOnly, name, settings["condition"]);
+    const existing = this.#findExisting(planned, isDisplayOnly, isRemark ? undefined : name, settings["condition"]);
     let edge: DesignEdge = existing ?? { id: this.#draft.newId(`${source}-to-${target}`), source, target, guessed: {} };
     if (edge.unconfirmed) edge = omit(edge, "unconfirmed");
-    if (name !== undefined) {
-      this.#labeledIds.add(edge.id);
+    const keepsLabel = isRemark && edge.name !== undefined && !isOnlyFact(edge.name);
+    if (name !== undefined && !keepsLabel) {
+      if (!isRemark) this.#labeledIds.add(edge.id);
       const { literalName, ...bare } = edge;
       if (name !== edge.name || literalName !== isLiteral)
         edge = { ...bare, name, ...(isLiteral && { literalName: true }) };

@@ -2,6 +2,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { parseDeclarations } from "./declarations/parse-declarations.ts";
+import { nameKeyOf } from "./node-name-index.ts";
+import type { HeaderContext } from "./parse-journey-header.ts";
 import type { ParsedText, ReadingChoices } from "./parsed-text.ts";
 import { TextSyntaxParser } from "./text-syntax-parser.ts";
 
@@ -19,10 +21,20 @@ export function parseStatements(
   const { declarations, rest } = parseDeclarations(text);
   const hasEntities = Boolean(design?.entities.size || choices.holdings?.size || declarations?.holdings.length);
   const { journeys: existing = new Map() } = design ?? {};
-  if (declarations === undefined)
-    return new TextSyntaxParser(cursor, { journeys: existing, hasEntities }, choices).read();
+  if (declarations === undefined) return read(cursor, { journeys: existing, hasEntities }, choices, design);
   const named = declarations.statements.filter(({ subject }) => subject === "journeys");
   const journeys = named.map(({ names: [id = ""] }) => ({ id, source: "" }));
   const known = { journeys: indexById([...existing.values(), ...journeys]), hasEntities };
-  return { ...new TextSyntaxParser(new Cursor(rest), known, choices).read(), declarations };
+  return { ...read(new Cursor(rest), known, choices, design), declarations };
+}
+
+/** Reads the text again if it skipped a remark that another line, or the design, has as a component. */
+function read(cursor: Cursor, context: HeaderContext, choices: ReadingChoices, design?: Design): ParsedText {
+  const parsed = new TextSyntaxParser(cursor, context, choices).read();
+  const skipped = parsed.warnings.flatMap(({ skippedName }) => skippedName ?? []);
+  if (skipped.length === 0) return parsed;
+  const components = [...parsed.nodes, ...(design?.nodes.values() ?? [])];
+  const names = new Set(components.map(({ name = "" }) => nameKeyOf({ name })));
+  if (!skipped.some((key) => names.has(key))) return parsed;
+  return new TextSyntaxParser(new Cursor(cursor.text), context, { ...choices, names }).read();
 }

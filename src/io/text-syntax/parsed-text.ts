@@ -20,6 +20,8 @@ export interface ParseWarning {
   readonly losesRate?: true;
   /** The unquoted name that the warning is about. Another mention can show that it's only a name. */
   readonly doubtedName?: string;
+  /** The key of the name that the ignored words would have as a component. */
+  readonly skippedName?: string;
   /** A quick fix that replaces the text in a range. */
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
 }
@@ -154,6 +156,8 @@ export interface ParsedEndpoint {
   readonly label?: string;
   /** True if the label was quoted, in which case it isn't interpreted. */
   readonly isLiteral?: true;
+  /** True if the label is only a misworded setting, so it doesn't distinguish one call from another. */
+  readonly isRemark?: true;
   readonly flow?: CallOptions;
   /** True if this target is called only when the previous target in the list fails. */
   readonly isFallback?: boolean;
@@ -290,6 +294,8 @@ export interface ParsedDeclarations {
 
 /** The offsets of the statements that have two readings, and that take the less common one. */
 export interface ReadingChoices {
+  /** The keys of the names that are components, even where they read like a remark. */
+  readonly names?: ReadonlySet<string>;
   /** The "view" lists that are groups. */
   readonly groups?: ReadonlySet<number>;
   /** The statements in which "holds" is a keyword. */

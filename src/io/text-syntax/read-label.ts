@@ -7,9 +7,10 @@ import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
 import type { Amounts, ArrowMeaning, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
-import { findInLabel, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
+import { findInLabel, isOnlyFact, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { extractOptions, findNegatedOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
 import { rateLimit } from "./phrases/call-phrases.ts";
+import { type RemarkContext, warnAboutItem } from "./phrases/stray-remarks.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
 import { warnAboutNegation } from "./skip-negations.ts";
@@ -20,7 +21,7 @@ import { findQuantity, findRate, markLostRate } from "./unknown-amount.ts";
 export interface ParsedLabel {
   readonly at: TextRange;
   readonly text: string;
-  readonly end: Pick<ParsedEndpoint, "label" | "isLiteral" | "flow">;
+  readonly end: Pick<ParsedEndpoint, "label" | "isLiteral" | "isRemark" | "flow">;
   /** The parsed quantities if the label contains nothing else, as in "95% hit rate". Otherwise null. */
   readonly amounts: Amounts | null;
   readonly isOnConnection: boolean;
@@ -28,7 +29,7 @@ export interface ParsedLabel {
   readonly warnings: readonly ParseWarning[];
 }
 
-interface LabelContext {
+export interface LabelContext extends RemarkContext {
   /** The bracket that ends the enclosing list, if any. */
   readonly listEnd: string | undefined;
   /** The meaning of the arrow before the component, or null if there's none. */
@@ -97,6 +98,7 @@ export function takeLabel(cursor: Cursor, context: LabelContext): ParsedLabel {
     text: isVerbatim ? joinNonEmpty([label, flow?.text ?? ""], ": ") : text.slice(from, at.to),
     end: {
       ...(label !== "" && { label, ...(inQuotes !== null && { isLiteral: true }) }),
+      ...(!isVerbatim && inLabel.length > 0 && isOnlyFact(label) && { isRemark: true }),
       ...(flow !== null && { flow }),
     },
     amounts: isAmounts ? amounts : null,
@@ -236,6 +238,16 @@ function skipNegation(cursor: Cursor, listEnd: string | undefined, warnings: Par
   return isNegation;
 }
 
+/** Consumes an item such as "pool of 20", which describes the text before it and isn't the next component. */
+export function skipRemark(cursor: Cursor, context: LabelContext, warnings: ParseWarning[]): boolean {
+  const start = cursor.offset;
+  skipLabel(cursor, context.listEnd);
+  const warning = warnAboutItem(cursor, start, context);
+  if (warning === null) cursor.offset = start;
+  else warnings.push(warning);
+  return warning !== null;
+}
+
 /**
  * Call options continue after a comma, as in "on write, async". Each option can be set only once, which bounds the
  * loop.
@@ -243,15 +255,20 @@ function skipNegation(cursor: Cursor, listEnd: string | undefined, warnings: Par
 function takeMoreOptions(
   cursor: Cursor,
   first: CallOptions | null,
-  { listEnd, arrow }: LabelContext,
+  context: LabelContext,
   warnings: ParseWarning[],
 ): CallOptions | null {
+  const { listEnd, arrow } = context;
   let flow = first;
   while (cursor.text.charAt(cursor.offset) === ",") {
     const { offset } = cursor;
     cursor.offset += 1;
     if (skipNegation(cursor, listEnd, warnings)) continue;
     const longer = takeField(cursor, flow) ?? takeOptions(cursor, flow, listEnd, warnings);
+    if (longer === null && arrow !== null) {
+      cursor.offset = offset + 1;
+      if (skipRemark(cursor, context, warnings)) continue;
+    }
     // Without a call, a rate is the component's, as in "users: 1k/s, 99.9%".
     if (longer === null || (hasRate(longer) && (arrow === null || arrow === "shows"))) {
       cursor.offset = offset;

@@ -2,7 +2,6 @@ import { assertNever } from "#src/core/util/assert-never.ts";
 import { definedFields, hasKeys, nonEmpty } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
 import { HoldingReader } from "./entities/holding-reader.ts";
-import { readColonAmounts } from "./facts/colon-amounts.ts";
 import { isAboutDesign, takeObjective } from "./facts/design-facts.ts";
 import { takeServiceRate } from "./facts/service-rates.ts";
 import { type HeaderContext, takeJourneyHeader } from "./parse-journey-header.ts";
@@ -22,10 +21,11 @@ import type {
   ReadingChoices,
   TextRange,
 } from "./parsed-text.ts";
-import { bracket, startsRoundList } from "./phrases/list-brackets.ts";
+import { readColonAmounts } from "./phrases/colon-amounts.ts";
+import { OpenLists } from "./phrases/list-brackets.ts";
 import { decodeLineBreaks } from "./quoted-text.ts";
 import { mergeAmounts } from "./read-amounts.ts";
-import { takeLabel } from "./read-label.ts";
+import { type LabelContext, skipRemark, takeLabel } from "./read-label.ts";
 import { type ArrowToken, Chain } from "./statement-chain.ts";
 import { commentMark, type Token, takeToken } from "./tokens.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
@@ -50,6 +50,7 @@ export class TextSyntaxParser {
   readonly #context: HeaderContext;
   readonly #holdings: HoldingReader;
   readonly #groups: ReadonlySet<number>;
+  readonly #names: ReadonlySet<string> | undefined;
   readonly #nodes: ParsedNode[] = [];
   readonly #arrows: ParsedArrow[] = [];
   readonly #journeys: ParsedJourney[] = [];
@@ -68,15 +69,15 @@ export class TextSyntaxParser {
   #adjacentNode: number | undefined;
   #isFallback = false;
   #isAfterComma = false;
+  #isAfterColon = false;
   /** True if the statement has a verb, in which case "and" separates names. */
   #isSentence = false;
-  /** The closing brackets of the open lists, innermost last. */
-  #listEnds: string[] = [];
-  #listStart = 0;
+  #lists = new OpenLists();
   /** The number of components in the bracketed list that was just parsed. */
   #closedListSize = 0;
 
-  constructor(cursor: Cursor, context: HeaderContext, { groups, holdings }: ReadingChoices) {
+  constructor(cursor: Cursor, context: HeaderContext, { groups, holdings, names }: ReadingChoices) {
+    this.#names = names;
     this.#context = context;
     this.#groups = groups ?? new Set();
     this.#holdings = new HoldingReader(holdings ?? new Set());
@@ -120,10 +121,10 @@ export class TextSyntaxParser {
     switch (token.is) {
       case "row":
         this.#adjacentNode = undefined;
-        if (this.#listContinues()) break;
+        if (this.#lists.continues(this.#cursor)) break;
         this.#endChain();
         this.#lastNodeInLine = undefined;
-        this.#listEnds = [];
+        this.#lists = new OpenLists();
         break;
       case ";":
         this.#endChain();
@@ -163,12 +164,12 @@ export class TextSyntaxParser {
     const objective = !view && this.#scope.chain.isEmpty ? takeObjective(this.#cursor) : null;
     if (objective) this.#facts.push(objective);
     if (view || objective || this.#openJourney() || this.#serviceRate() || this.#holding()) return;
-    if (this.#bracket() || this.#verb()) return;
+    if (this.#bracket() || this.#verb() || this.#remark()) return;
     const previous = this.#nodes.at(-1);
     const follows = this.#isAfterComma || this.#closedListSize > 0;
     const hasLayout = (previous?.shards ?? previous?.partitions ?? previous?.replicas) !== undefined;
     const read = takeNode(this.#cursor, {
-      listEnd: this.#listEnds.at(-1),
+      listEnd: this.#lists.end,
       isSentence: this.#isSentence,
       continuesAmounts: follows && hasLayout,
       previous: follows ? previous : undefined,
@@ -210,6 +211,19 @@ export class TextSyntaxParser {
     this.#add(component);
   }
 
+  #remark(): boolean {
+    const isItem = this.#isAfterColon && this.#isAfterComma;
+    if (!isItem && !this.#scope.chain.isEmpty) return false;
+    const isSkipped = skipRemark(this.#cursor, this.#labelContext(isItem), this.#warnings);
+    if (isSkipped && isItem) this.#adjacentNode = this.#lastNodeInLine;
+    return isSkipped;
+  }
+
+  #labelContext(isAfterColon: boolean): LabelContext {
+    const previous = isAfterColon ? this.#nodes.at(-1) : undefined;
+    return { listEnd: this.#lists.end, arrow: this.#scope.chain.arrow, previous, names: this.#names };
+  }
+
   #serviceRate(): boolean {
     const found = this.#scope.chain.isEmpty && this.#journey === null ? takeServiceRate(this.#cursor) : null;
     if (found === null) return false;
@@ -223,7 +237,7 @@ export class TextSyntaxParser {
   }
 
   #holding(): boolean {
-    const startsLine = this.#scope.chain.isEmpty && this.#journey === null && this.#listEnds.length === 0;
+    const startsLine = this.#scope.chain.isEmpty && this.#journey === null && this.#lists.end === undefined;
     const found = startsLine ? this.#holdings.take(this.#cursor, this.#nodes.length) : null;
     if (found?.store) this.#add(found.store.component);
     this.#warnings.push(...(found?.warnings ?? []));
@@ -241,26 +255,10 @@ export class TextSyntaxParser {
     if (this.#isAfterComma) this.#adjacentNode = this.#lastNodeInLine;
   }
 
-  /** Consumes a bracket around a name or a list. Brackets aren't part of a name. */
   #bracket(): boolean {
-    const cursor = this.#cursor;
-    const found = cursor.matchSticky(bracket);
-    if (found === null) return false;
-    const ends = this.#listEnds;
-    if (found[1] === "[" || (found[1] === "(" && this.#adjacentNode === undefined && startsRoundList(cursor))) {
-      if (ends.length === 0) this.#listStart = this.#nodes.length;
-      ends.push(found[1] === "[" ? "]" : ")");
-    } else if (found[1] === ends.at(-1)) ends.pop();
-    else return false;
-    cursor.offset += found[0].length;
-    this.#closedListSize = ends.length === 0 ? this.#nodes.length - this.#listStart : 0;
-    return true;
-  }
-
-  /** A list can span lines if it's closed before the next one opens. */
-  #listContinues(): boolean {
-    const end = this.#listEnds.at(-1);
-    return end !== undefined && this.#cursor.next(end) < this.#cursor.next(end === "]" ? "[" : "(");
+    const closedSize = this.#lists.take(this.#cursor, this.#nodes.length, this.#adjacentNode !== undefined);
+    if (closedSize !== null) this.#closedListSize = closedSize;
+    return closedSize !== null;
   }
 
   #verb(): boolean {
@@ -296,6 +294,7 @@ export class TextSyntaxParser {
 
   #continueAfter(node?: number): void {
     this.#isAfterComma = false;
+    this.#isAfterColon = false;
     this.#closedListSize = 0;
     this.#adjacentNode = node;
   }
@@ -363,7 +362,8 @@ export class TextSyntaxParser {
   #label(colon: number): void {
     const cursor = this.#cursor;
     const { chain } = this.#scope;
-    const label = takeLabel(cursor, { listEnd: this.#listEnds.at(-1), arrow: chain.arrow });
+    const label = takeLabel(cursor, this.#labelContext(true));
+    this.#isAfterColon = true;
     const { at, text, amounts, isOnConnection } = label;
     if (text === "") return;
     const own = readColonAmounts(cursor.text, label, this.#nodes[this.#adjacentNode ?? -1], isOnConnection);

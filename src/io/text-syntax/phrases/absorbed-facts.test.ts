@@ -27,12 +27,18 @@ describe("a fact in a name or label", () => {
   test.each([
     ["api -> postgres with hot standby", "standby", "“2 standbys” after the name"],
     ["api -> stripe, paypal (fallback)", "fallback", "“as fallback” after a colon"],
-    ["api -> stripe: 2s timeout, retry twice", "retry", "“3 retries” after a colon"],
+    ["api -> stripe: 2s timeout, retry twice", "retry twice", "“3 retries” after a colon"],
     ["api -> postgres: pool size 20", "pool", "“connection pool: <value>” after a colon"],
     ["api -> stripe: circuit breaker", "circuit breaker", "“circuit breaker: true” after a colon"],
     ['api -> stripe: "charge" retried', "retried", "“3 retries” after a colon"],
     ["lb with sticky sessions -> api", "sticky sessions", "“sticky sessions: true” in parentheses"],
     ["api -> mongo sharded by tenant", "sharded", "“4 shards” after the name"],
+    ["postgres: hot standby in another zone", "standby", "note in quotes"],
+    ["invoice queue: no dead letter queue", "no dead letter queue", "note in quotes"],
+    ["mailer: makes 4 attempts", "4 attempts", "note in quotes"],
+    ["api -> twilio, vonage as backup", "as backup", "“as fallback” after a colon"],
+    ["api -> redis with failover", "failover", "“1 failover replica” after the name"],
+    ["api -> model, fallback to rules", "fallback", "“as fallback” after a colon"],
     ["api -> db pool 20", "pool", "name in quotes"],
     ["api -> stripe: 4 attempts", "4 attempts", "label in quotes"],
     ["api -> stripe: wait 30 x2", "wait 30", "label in quotes"],
@@ -57,6 +63,8 @@ describe("a fact in a name or label", () => {
     "X",
     "Shard 3",
     "Standby DB",
+    "backups",
+    "DNS failover",
     "retry queue",
     "worker pool",
     "batch importer",
@@ -84,10 +92,24 @@ describe("a fact in a name or label", () => {
     "move to retry queue",
     "3 queries",
     "nightly batch",
+    "nightly backup",
     "\\pool size 20",
   ])("isn't suspected in the label %j", (label) => {
     expect(warningsOf(`api -> db: ${label}`)).toEqual([]);
   });
+
+  test("is marked in each clause of a note", () => {
+    const text = "postgres: hot standby in another zone, no backups";
+    const marked = parseTextSyntax(text).warnings.map(({ at }) => text.slice(at.from, at.to));
+    expect(marked).toEqual(["standby", "no backups"]);
+  });
+
+  test.each(["stores each order and its data", '"hot standby, no backups"'])(
+    "isn't suspected in the note %j",
+    (note) => {
+      expect(warningsOf(`postgres: ${note}`)).toEqual([]);
+    },
+  );
 
   test("isn't suspected on a display-only connection", () => {
     expect(warningsOf("api ..> db: retry")).toEqual([]);
@@ -100,6 +122,62 @@ describe("a fact in a name or label", () => {
     expect(planName(design, id, "retry logic x2").warnings).toEqual([]);
     expect(planName(design, id, "fallback logic").warnings).toHaveLength(1);
   });
+});
+
+describe("a remark", () => {
+  test.each([
+    ["api -> postgres: 2 queries per request#", ", pool of 20"],
+    ["api -> stripe: 20/s#, idempotent", ", retry twice"],
+    ["api -> stripe: charge#, s3: put", ", retry twice"],
+    ["api -> redis: 90% hit rate#, ttl 60s", ", pool of 20"],
+    ["kafka: 12 partitions#, 3 zones", ", keeps 7 days"],
+    ["api -> ocpp server#", "\nocpp server does not autoscale"],
+    ["api -> db#", "\nwe have no rate limiter"],
+    ["api -> db#", "; api doesn't retry"],
+    ["api -> db#", "\nno rate limiter"],
+  ])("leaves %j as it is with %j", (text, remark) => {
+    expect(meaningOf(text.replace("#", remark))).toEqual(meaningOf(text.replace("#", "")));
+    expect(warningsOf(text.replace("#", remark))).toEqual([expect.stringContaining(`“${remark.slice(1).trim()}”`)]);
+  });
+
+  test.each([
+    ["a -> b: 10%, c", 3],
+    ["a -> b: 10%, retry queue", 3],
+    ['a -> b: 10%, "retry logic"', 3],
+    ["a -> b: 10%, retry logic (worker)", 3],
+    ["a -> b: 10%, retry logic; retry logic (worker)", 3],
+    ["api: x3, pricing 40 ms", 2],
+    ["no reply mailer, api -> smtp", 3],
+    ["national do not call registry", 1],
+    ["orders without replicas", 1],
+    ["mysql has no standby", 1],
+  ])("isn't suspected in %j, which has %d components", (text, count) => {
+    expect(applyTextSyntax(text).design.nodes.size).toBe(count);
+  });
+
+  test("isn't suspected in the name of a component that the design already has", () => {
+    const { design } = applyTextSyntax('"retry logic"');
+    expect(applyTextSyntax("a -> b: 10%, retry logic", { design }).design.edges.size).toBe(2);
+  });
+
+  test.each([
+    ["pool size 10", "pool 10", ["pool 10"]],
+    ["pool size 10", "timeout 2s", ["pool size 10"]],
+    ["pool 10", "get", ["get"]],
+    ["get", "pool 10", ["get"]],
+    ["retry payment", "retry refund", ["retry payment", "retry refund"]],
+    ['"pool 10"', '"pool 20"', ["pool 10", "pool 20"]],
+    ["\\pool 10", "\\pool 20", ["pool 10", "pool 20"]],
+  ])("isn't a second call: %j and %j give the connections %j", (first, second, labels) => {
+    const { edges } = applyTextSyntax(`api -> db: ${first}\napi -> db: ${second}`).design;
+    expect([...edges.values()].map(({ name }) => name)).toEqual(labels);
+  });
+});
+
+test.each(["on every request", "for every request", "every request"])("reads %j as “always”", (phrase) => {
+  const text = "users 1k/s -> api gateway -> token check: #\napi gateway -> orders: 70%, search: 30%";
+  expect(meaningOf(text.replace("#", phrase))).toEqual(meaningOf(text.replace("#", "always")));
+  expect(meaningOf(text.replace("#", "almost every request"))).not.toEqual(meaningOf(text.replace("#", "always")));
 });
 
 describe("a negation", () => {

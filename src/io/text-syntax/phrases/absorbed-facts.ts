@@ -23,7 +23,7 @@ export const remarkStart: RegExp = /\s(?:with|as|has)\s/i;
 
 /** Returns true if a setting's word starts the name of a thing, as in "retry queue" and "batch importer". */
 function startsNoun({ offset }: SettingWord, text: string): boolean {
-  const [rest = ""] = text.slice(offset).split(/\s(?:by|across|after|on)\s/i, 1);
+  const [rest = ""] = text.slice(offset).split(/\s(?:by|across|after|on|to)\s/i, 1);
   return recognizeName(rest).kind !== null || /^(?:\S+ ){1,2}\p{L}{4,}[eo]rs?$/u.test(rest);
 }
 
@@ -89,13 +89,21 @@ export function findInLabel(label: string): AbsorbedFact | undefined {
   return findAbsence(label) ?? setting ?? (statesAmount(withoutNegations(label)) ? undefined : findNumber(label));
 }
 
+const filler = /\b(?:\d\w*|size|of|with|max|times|once|twice)\b/gi;
+
+/** Returns true for "pool size 10", which names no call, but not for "retry payment". */
+export function isOnlyFact(label: string): boolean {
+  const fact = findInLabel(label);
+  return fact !== undefined && !/\p{L}/u.test(label.replace(fact.text, "").replace(filler, ""));
+}
+
 /** @param from the position in the source of the text that was searched */
 export function warnAboutAbsorbed(
   { text, offset, usage }: AbsorbedFact,
   from: number,
-  owner: "name" | "label",
+  owner: "name" | "label" | "note",
 ): ParseWarning {
-  const effect = `“${text}” is only ${owner === "name" ? "part of the name" : "a label"}, and sets nothing.`;
+  const effect = `“${text}” is only ${owner === "name" ? "part of the name" : `a ${owner}`}, and sets nothing.`;
   const advice =
     usage === undefined
       ? `To keep it without this warning, put the ${owner} in quotes.`

@@ -31,6 +31,9 @@ function readCallRate(text: string, before: string): Settings | null {
   return perSecond === undefined ? null : { ratePerSecond: perSecond, ...(operation && { operation }) };
 }
 
+/** In "almost every request", the words are a label. */
+const always = "always|(?:on |for |(?<=(?:^|,) ?))every request";
+
 /** The phrases after a connection's colon. The first match wins, so "retry x3" comes before "x3". */
 export const callPhrases: readonly CallPhrase[] = [
   fixedPhrase("on read", "condition", "read", "Only for reads", "on reads?"),
@@ -44,7 +47,7 @@ export const callPhrases: readonly CallPhrase[] = [
     meaning: "Targets in one group are copies",
     suffixes: [suffix(String.raw`target\sgroup\s([^\s,;:]+)`, ([targetGroup = ""]) => ({ targetGroup }))],
   },
-  fixedPhrase("always", "condition", "always", "For every request"),
+  fixedPhrase("always", "condition", "always", "For every request", always),
   fixedPhrase("before routing", "beforeRouting", true, "A router makes this call, then picks another target"),
   fixedPhrase(
     "async",

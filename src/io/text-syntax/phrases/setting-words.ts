@@ -36,7 +36,7 @@ const stemsOf = (text: string): readonly string[] => (text.match(word) ?? []).ma
 const ordinaryStems: ReadonlySet<string> = new Set(
   stemsOf(
     `read write hit miss request response payload ingest egress reply path connection data each always order mode
-    operation condition transaction weight handshake zone disk shard partition latency discount`,
+    operation condition transaction weight handshake zone disk shard partition latency discount backup failover`,
   ),
 );
 
@@ -62,6 +62,9 @@ const commonTerms: readonly Term[] = [
   ...callPhrases.map((phrase) => phraseTerm(phrase, "after a colon")),
   ...componentPhrases.map((phrase) => phraseTerm(phrase, "after the name")),
   ...edgeSettingFields.map((field) => fieldTerm(field, "after a colon")),
+  { stems: stemsOf("as backup"), usage: "“as fallback” after a colon" },
+  { stems: stemsOf("backup"), usage: "“daily backups” after the name" },
+  { stems: stemsOf("failover"), usage: "“1 failover replica” after the name" },
 ].filter(({ stems }) => stems.join("").length > 1);
 
 /** One-word titles, such as "Product" and "Model", say too little. */

@@ -1,10 +1,11 @@
 import { hasKeys } from "#src/core/util/collections.ts";
+import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "../facts/scan-amounts.ts";
+import { skipFillers } from "../facts/skip-fillers.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "../parsed-text.ts";
 import type { ParsedLabel } from "../read-label.ts";
 import { skipNegations } from "../skip-negations.ts";
 import { findUnknownAmount, unknownValue } from "../unknown-amount.ts";
-import { isClientName, isUnlabeled, scanAmounts, statesTraffic, warnAboutLeftovers } from "./scan-amounts.ts";
-import { skipFillers } from "./skip-fillers.ts";
+import { findInRemark, warnAboutAbsorbed } from "./absorbed-facts.ts";
 
 interface ColonAmounts {
   /** Null if the text is a note or a label. */
@@ -50,5 +51,14 @@ export function readColonAmounts(
   // A second rate, as in "users 1k/s: 5k/s next year", is a note.
   if (isMostlyAmounts && !(statesTraffic(amounts) && statesTraffic(node))) return read;
   const unknown = needsRate ? findUnknownAmount(text, at.from, "it's only a note") : [];
-  return { amounts: null, warnings: unknown.filter(({ losesRate }) => losesRate) };
+  const lostRates = unknown.filter(({ losesRate }) => losesRate);
+  return { amounts: null, warnings: lostRates.length > 0 ? lostRates : warnAboutNote(text, at.from, node.name) };
+}
+
+/** Each clause of a note can state a fact, as in "hot standby, no backups". */
+function warnAboutNote(note: string, from: number, subject: string): readonly ParseWarning[] {
+  return [...note.matchAll(/(?:[^,]|,(?=\d))+/g)].flatMap(({ 0: clause, index }) => {
+    const fact = findInRemark(clause, subject);
+    return fact === undefined ? [] : warnAboutAbsorbed(fact, from + index, "note");
+  });
 }

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { editText, showText } from "./live-text.ts";
+
+test("keeps typed remarks in the text, and adds nothing for them", () => {
+  const lines = [
+    "users 100/s -> billing -> mysql: pool size 10",
+    "billing -> stripe: 20/s, retry twice, idempotent",
+    "billing -> mysql: pool 10",
+    "we have no rate limiter",
+  ];
+  let design = emptyDesign();
+  for (const index of lines.keys()) design = editText(design, lines.slice(0, index + 1).join("\n")).design;
+  expect([design.nodes.size, design.edges.size]).toEqual([4, 3]);
+  expect(showText(design).text).toBe(lines.join("\n"));
+});
+
+test("doesn't shorten a setting to a remark while it writes a design", () => {
+  const text = 'journey Buy: writes 5/s { app -> api }\napi -> db: save, calls per request: {"Buy": 2}';
+  expect(showText(applyTextSyntax(text).design).problems).toEqual([]);
+});
