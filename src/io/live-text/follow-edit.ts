@@ -168,13 +168,22 @@ export function findHeldLines(before: Reading, after: Reading): ReadonlyMap<numb
     );
     return text.split("\n").map((line, index) => ({ text: line, index, problemCount: byLine.get(line)?.length ?? 0 }));
   };
+  const remarks = after.problems.flatMap(({ at, skippedName }) => (skippedName ? sliceOf(after.text, at) : []));
   const held = new Map<number, string>();
   for (const run of isLossy ? align(linesOf(before), linesOf(after)) : [])
     for (const earlier of run.old) {
       const line = mostLike(run.next, earlier);
       const isEdited =
         line && earlier.text.trim() !== "" && line.text !== earlier.text && mostLike(run.old, line) === earlier;
-      if (isEdited && line.problemCount > earlier.problemCount) held.set(line.index, earlier.text);
+      if (!isEdited || line.problemCount <= earlier.problemCount) continue;
+      if (!remarks.some((remark) => growsInto(remark, earlier.text, line.text))) held.set(line.index, earlier.text);
     }
   return held;
+}
+
+/** While "we have no cache" is typed, its first words are a component, which mustn't stay. */
+function growsInto(remark: string, earlier: string, line: string): boolean {
+  const start = line.indexOf(remark);
+  const tail = line.slice(start + remark.length);
+  return start >= 0 && earlier.endsWith(tail) && line.startsWith(earlier.slice(0, earlier.length - tail.length));
 }

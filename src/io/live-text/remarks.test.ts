@@ -20,3 +20,23 @@ test("doesn't shorten a setting to a remark while it writes a design", () => {
   const text = 'journey Buy: writes 5/s { app -> api }\napi -> db: save, calls per request: {"Buy": 2}';
   expect(showText(applyTextSyntax(text).design).problems).toEqual([]);
 });
+
+test.each([
+  "\nwe have no rate limiter",
+  "\nbilling does not autoscale",
+  ": 20/s, retry twice, idempotent",
+  "\nstripe: 3 zones, keeps 7 days",
+  ": pool size 10\nbilling -> stripe: pool 10",
+])("leaves nothing behind while %j is typed", (addition) => {
+  const start = "users 100/s -> billing -> stripe";
+  let { design } = editText(emptyDesign(), start);
+  for (let length = 1; length <= addition.length; length += 1)
+    design = editText(design, start + addition.slice(0, length)).design;
+  expect([design.nodes.size, design.edges.size]).toEqual([3, 2]);
+  expect(showText(design).text).toBe(start + addition);
+});
+
+test("keeps a component while its shortened name reads like a remark", () => {
+  const { design } = editText(emptyDesign(), "api -> db: 10%, retry queue");
+  expect(editText(design, "api -> db: 10%, retry q").design.nodes.size).toBe(3);
+});

@@ -104,12 +104,15 @@ test.each([
   expect(warningsOf(name).filter(({ losesRate }) => losesRate)).toEqual([]);
 });
 
-test.each(["api: 5 min deploys", "mysql: 4 shards by the end of the year", "users 1k/s: 5k/s next year"])(
-  "keeps the note in %j",
-  (text) => {
-    expect(parseTextSyntax(text)).toMatchObject({ notes: [{ text: text.split(": ")[1] }], warnings: [] });
-  },
-);
+test.each([
+  ["api: 5 min deploys", 1],
+  ["mysql: 4 shards by the end of the year", 1],
+  ["users 1k/s: 5k/s next year", 0],
+])("keeps the note in %j, with %d warnings", (text, count) => {
+  const { notes, warnings } = parseTextSyntax(text);
+  expect(notes).toMatchObject([{ text: text.split(": ")[1] }]);
+  expect(warnings).toHaveLength(count);
+});
 
 test.each([
   "users 5k/sek",
