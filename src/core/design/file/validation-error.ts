@@ -1,6 +1,31 @@
 import type { UnknownRecord } from "#src/core/util/collections.ts";
-import type { Problem } from "../document.ts";
 import { limits } from "../limits.ts";
+
+/** The reason that a command or file was rejected. `path` is a JSON path such as `$.nodes[2].settings.hitRatio`. */
+export interface Problem {
+  readonly code:
+    | "syntax"
+    | "shape"
+    | "unknown-key"
+    | "unknown-kind"
+    | "duplicate-id"
+    | "bad-id"
+    | "missing-reference"
+    | "bad-value"
+    | "unsupported-version"
+    | "too-large"
+    | "not-allowed"
+    | "unbounded-call-loop";
+  readonly path: string;
+  readonly message: string;
+  /** A phrase that completes "Expected …". */
+  readonly expected: string;
+  /** Set if a newer release may have written the rejected key, setting, or component type. */
+  readonly mayBeNewer?: true;
+  /** One-based position in the source text, if the input was text. */
+  readonly line?: number;
+  readonly column?: number;
+}
 
 export type Path = readonly (string | number)[];
 
