@@ -103,7 +103,8 @@ test("edit keeps a removed group's members, and adds a new connection to the rou
   const after = edit(before, { remove: "core", text: "api -> fraud service" }).design;
   expect(compare(before, edit(before, { text: "api x8" }).design).changes[0]?.text).toBe("API: auto → 8 instances");
   expect(edit(before, { remove: "core" }).design.journeys).toEqual(before.journeys);
-  expect(after.journeys[0]?.route?.at(-1)?.calls).toMatchObject([{ edge: "api-to-postgresql" }, { joined: true }]);
+  const calls = [{ edge: "api-to-postgresql" }, { edge: "api-to-fraud-service", joined: true }];
+  expect(after.journeys).toMatchObject([{ route: [{ caller: "web" }, { caller: "api", calls }] }]);
   expect(compare(before, after).warnings).toEqual([]);
   const skipped = edit(after, { text: "journey Buy { web -> api -> pg }" }).design;
   expect(compare(before, skipped).warnings).toEqual([expect.stringContaining("No journey uses API → Fraud service")]);

@@ -5,8 +5,8 @@ import type { Layer } from "./build-nodes.ts";
 
 /** Sorts the fields, because saving a design can reorder them. */
 function checksumOf(calls: readonly RouteCall[]): string {
-  const stated = calls.filter(({ joined }) => joined !== true).map(withoutCallMarks);
-  return checksum(JSON.stringify(stated.map((call) => Object.entries(call).sort())));
+  const explicit = calls.filter(({ joined }) => joined !== true).map(withoutCallMarks);
+  return checksum(JSON.stringify(explicit.map((call) => Object.entries(call).sort())));
 }
 
 /** Returns the lists of calls that the user set or changed. */

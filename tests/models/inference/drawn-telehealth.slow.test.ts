@@ -5,6 +5,7 @@ import { onRow } from "#src/analysis/editing/rates/row-to-journey.ts";
 import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command } from "#src/core/design/document.ts";
 import { required } from "#src/core/util/required.ts";
 import { finishTracing, withStep } from "#src/editor/canvas/trace/trace-steps.ts";
 import { applyCellRate } from "#src/editor/shared/journeys/apply-cell-rate.ts";

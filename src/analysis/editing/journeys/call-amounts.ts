@@ -20,13 +20,13 @@ function formatCount(count: number): string {
   return count < 1 ? formatShare(count) : `x${roundToDigits(count, 6)}`;
 }
 
-/** Returns a connection's stated amount as the user would type it, or else a guessed count. Empty if it has neither. */
+/** Returns a connection's explicit amount as the user would type it, or else a guessed count. Empty if it has neither. */
 export function connectionAmountOf(design: Design, edge: DesignEdge): { text: string; isGuess: boolean } {
   const { ratePerSecond, calls, weight } = userSettings(edge);
-  const stated = (text: string) => ({ text, isGuess: false });
-  if (typeof ratePerSecond === "number") return stated(formatRate(ratePerSecond, { digits: 6 }));
-  if (typeof weight === "number") return stated(formatShare(relativeSharesOf(design, edge)?.get(edge.id) ?? weight));
-  if (typeof calls === "number") return stated(formatCount(calls));
+  const explicit = (text: string) => ({ text, isGuess: false });
+  if (typeof ratePerSecond === "number") return explicit(formatRate(ratePerSecond, { digits: 6 }));
+  if (typeof weight === "number") return explicit(formatShare(relativeSharesOf(design, edge)?.get(edge.id) ?? weight));
+  if (typeof calls === "number") return explicit(formatCount(calls));
   // Confirming a share that the model derives from a drawn set would change how the diagram is read.
   const guess = design.edges.get(edge.id)?.settings?.["calls"];
   const isGuess = typeof guess === "number" && guess === modeledEdgeOf(design, edge).settings?.["calls"];

@@ -10,7 +10,7 @@ import { joinConnections, withReplacedTarget } from "./join-connections.ts";
 import { type CallList, followedCall, markedEntry, withoutImpliedMarks } from "./route-marks.ts";
 
 /**
- * Derives which calls each journey makes from what the user stated. `fitRates` then derives their rates.
+ * Derives which calls each journey makes from what the user set. `fitRates` then derives their rates.
  * @param before Only shows which lists the edit changed, and which guesses an earlier release made.
  */
 export function deriveCalls(before: Design, edited: Design): Design {

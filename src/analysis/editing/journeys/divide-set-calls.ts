@@ -33,7 +33,7 @@ export interface OpenList {
 }
 
 /**
- * A call to one member of a set is a call to the set, unless the list decides about the others too. Returns the part
+ * A call to one member of a set is a call to the set, unless the list decides about the others too. Returns the call
  * that's left for this member, and those of the others if they wouldn't join by themselves.
  */
 export function divideSetCall({ design, caller, open, unlisted }: OpenList, call: RouteCall): Calls {

@@ -12,12 +12,12 @@ type Calls = readonly RouteCall[];
 /** Adds the connections that a marked list neither lists nor skips, if the journey would use them without the list. */
 export function joinConnections(list: CallList): Calls {
   const { design, journey, entry } = list;
-  const stated = entry.calls.filter(({ joined }) => joined !== true);
-  const decided = [...(entry.skips ?? []), ...edgeIdsOf(stated)];
+  const explicit = entry.calls.filter(({ joined }) => joined !== true);
+  const decided = [...(entry.skips ?? []), ...edgeIdsOf(explicit)];
   const open = excluding(additionalEdgeIds(design, entry.caller), decided);
-  if (open.length === 0) return stated;
+  if (open.length === 0) return explicit;
   const unlisted = unlistedCallsOf(design, catalog, journey, entry.caller);
-  let calls: Calls = stated.flatMap((call) => divideSetCall({ design, caller: entry.caller, open, unlisted }, call));
+  let calls: Calls = explicit.flatMap((call) => divideSetCall({ design, caller: entry.caller, open, unlisted }, call));
   for (const [index, call] of unlisted.entries()) {
     if (!open.includes(call.edge) || lacksLookup(list, call)) continue;
     const position = positionBefore(calls, edgeIdsOf(unlisted.slice(index + 1)));

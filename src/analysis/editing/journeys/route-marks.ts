@@ -17,7 +17,7 @@ export function edgeIdsOf(calls: readonly RouteCall[]): readonly string[] {
   return calls.map(({ edge }) => edge);
 }
 
-/** Returns a call as it is if its journey says nothing about it: with the values that are stated on its connection. */
+/** Returns a call as it is if its journey says nothing about it: with the values that are set on its connection. */
 export function followedCall(design: Design, journey: Journey, edge: string): RouteCall {
   const { source = "", target = "" } = design.edges.get(edge) ?? {};
   const [call = { edge }] = withImpliedFields(design, journey, { source, target, first: [{ edge }] });
@@ -58,9 +58,9 @@ function markedCall(list: CallList, call: RouteCall, earlier: RouteCall | undefi
   if (call.joined === true && (isUntouched || earlier.joined !== true)) return call;
   const followed = followedCall(list.design, list.journey, call.edge);
   // A list without `skips` was written by a command that doesn't know the marks, so its `overrides` can be stale.
-  const stated = list.entry.skips === undefined ? undefined : call.overrides;
+  const explicit = list.entry.skips === undefined ? undefined : call.overrides;
   const isOwn = (key: FollowedKey): boolean => {
-    if (stated !== undefined) return stated.includes(key);
+    if (explicit !== undefined) return explicit.includes(key);
     const isKept = earlier !== undefined && earlier.joined !== true && earlier[key] === call[key];
     return isKept ? earlier.overrides?.includes(key) === true : call[key] !== followed[key];
   };

@@ -55,8 +55,8 @@ export function isListedDespiteConnection(design: Design, { journeyId, edge }: J
   const { calls, condition } = userSettings(edge);
   if (calls !== 0 && condition !== "read" && condition !== "write") return false;
   const journey = required(design.journeys.get(journeyId), "the journey");
-  const isStated = listedCalls(journey, edge.source)?.some((call) => call.edge === edge.id && !call.joined) === true;
-  if (!isStated || !additionalEdgeIds(design, edge.source).includes(edge.id)) return false;
+  const isExplicit = listedCalls(journey, edge.source)?.some((call) => call.edge === edge.id && !call.joined) === true;
+  if (!isExplicit || !additionalEdgeIds(design, edge.source).includes(edge.id)) return false;
   return !edgeIdsOf(unlistedCallsOf(design, catalog, journey, edge.source)).includes(edge.id);
 }
 
@@ -149,8 +149,8 @@ function withCount(design: Design, { journeyId, edge }: JourneyCall, old: RouteC
   const condition = isShare || wasShare ? followed.condition : old.condition;
   // A listed call must keep a guessed operation itself, except that an auth check stays a read.
   const isCheck = old.joined === true && edge.guessed?.["operation"] === checkRule;
-  const stated = withField(omit(omit(old, "joined"), "weight"), "operation", isCheck ? undefined : old.operation);
-  const call = withField(stated, "condition", condition);
+  const explicit = withField(omit(omit(old, "joined"), "weight"), "operation", isCheck ? undefined : old.operation);
+  const call = withField(explicit, "condition", condition);
   const isOwn = (key: FollowedKey): boolean =>
     key === "calls" || (key === "condition" && isShare) || (call[key] !== undefined && call[key] !== followed[key]);
   return { ...withField(call, "calls", count === 1 ? undefined : count), overrides: followedKeys.filter(isOwn) };

@@ -1,6 +1,6 @@
 import { guess, isSync, type Sketch, type SketchEdge } from "../sketch.ts";
 
-function isStatedAlways({ values, rules }: SketchEdge): boolean {
+function isSetToAlways({ values, rules }: SketchEdge): boolean {
   return values.get("condition") === "always" && !rules.has("condition");
 }
 
@@ -9,7 +9,7 @@ export function guessCallsBeforeRouting({ edges }: Sketch): void {
   for (const edge of edges) {
     const hasShare = (edge.values.get("weight") ?? 1) !== 1;
     const isRouted = edge.source.kind === "api-gateway" && isSync(edge) && !hasShare;
-    if (!isRouted || !isStatedAlways(edge) || edge.source.outgoing.every(isStatedAlways)) continue;
+    if (!isRouted || !isSetToAlways(edge) || edge.source.outgoing.every(isSetToAlways)) continue;
     guess(edge, "beforeRouting", true, "check");
   }
 }

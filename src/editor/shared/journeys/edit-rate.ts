@@ -18,7 +18,7 @@ export const amountHint = "Type 40/s, 20%, x3, or 0.";
 
 interface RateForm {
   readonly label: string;
-  /** Empty if the user stated no amount, and none is guessed. */
+  /** Empty if the user set no amount, and none is guessed. */
   readonly text: string;
   readonly isGuess: boolean;
 }
