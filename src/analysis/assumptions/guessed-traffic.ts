@@ -1,7 +1,8 @@
+import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { EdgeRule } from "#src/analysis/inference/rule-ids.ts";
 import { forwards, roleOf } from "#src/analysis/inference/sketch.ts";
 import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
-import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { cacheMissRule, unmarkedRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -150,18 +151,19 @@ export function formatCalls(design: Design, calls: JsonValue): string {
     const count = Number(calls);
     return count < 1 ? `${formatPercent(count)} of requests` : `${formatNumber(count)} per request`;
   }
-  const journeys = Object.keys(calls).filter((id) => calls[id] !== 0);
+  const users = Object.keys(calls).filter((id) => calls[id] !== 0);
+  // Naming a row leaves a journey without traffic behind, which the journey table hides.
+  const busy = users.filter((id) => !isIdleJourney(design, id));
+  const journeys = busy.length > 0 ? busy : users;
   const [only = ""] = journeys;
   if (journeys.length === 1 && calls[only] !== 1)
     return `${formatCalls(design, Number(calls[only]))}, ${journeyName(design, only)} only`;
   if (journeys.some((id) => calls[id] !== 1)) return "varies by journey";
   if (journeys.length === 0) return "no journey";
   const { source = "" } = design.journeys.get(only) ?? {};
-  if (
-    journeys.length > 1 &&
-    [...design.journeys.values()].every((each) => (each.source === source) === journeys.includes(each.id))
-  )
-    return `${nodeName(design, source)} only`;
+  const fitsClient = (each: Journey): boolean =>
+    (each.source === source) === users.includes(each.id) || (busy.length > 0 && isIdleJourney(design, each.id));
+  if (journeys.length > 1 && [...design.journeys.values()].every(fitsClient)) return `${nodeName(design, source)} only`;
   if (journeys.length > 2) return `${journeys.length} journeys only`;
   return `${journeys.map((id) => journeyName(design, id)).join(" and ")} only`;
 }

@@ -212,6 +212,15 @@ gateway -> a (service): 70%; gateway -> b (service): 30%`);
     expect(editor.rates("check", "a", "b")).toEqual([2000, 1400, 600]);
   });
 
+  test.each(["fraud", "audit log", "token check", "alerts", "notifier", "checkout", "search", "config"])(
+    "isn't limited by a guess about a service named %s",
+    (name) => {
+      const shop = "app 1000/s -> gateway -> catalog (service), orders (service); orders -> db";
+      for (const phrase of ["before routing", "always"])
+        expect(open(`${shop}; gateway -> ${name} (service): ${phrase}`).rates(name), phrase).toEqual([1000]);
+    },
+  );
+
   test("isn't a copy of another one", () => {
     const editor = open(`${clinic}\ngateway -> records: before routing\ngateway -> plan (service): before routing`);
     expect(editor.rates("records", "plan", "chart")).toEqual([190, 190, 150]);

@@ -1,4 +1,4 @@
-import { guess, isSync, type Sketch, type SketchEdge } from "../sketch.ts";
+import { guess, isSync, retract, type Sketch, type SketchEdge } from "../sketch.ts";
 
 function isSetToAlways({ values, rules }: SketchEdge): boolean {
   return values.get("condition") === "always" && !rules.has("condition");
@@ -12,4 +12,11 @@ export function guessCallsBeforeRouting({ edges }: Sketch): void {
     if (!isRouted || !isSetToAlways(edge) || edge.source.outgoing.every(isSetToAlways)) continue;
     guess(edge, "beforeRouting", true, "check");
   }
+}
+
+/** The user said that every request makes a call before routing, so only its own label can limit it. */
+export function reopenCallBeforeRouting(edge: SketchEdge): void {
+  if (edge.values.get("beforeRouting") !== true || edge.rules.has("beforeRouting")) return;
+  const limits = ["condition", "calls", "mode"].filter((key) => edge.rules.get(key) !== "label");
+  retract(edge, ...limits);
 }
