@@ -368,7 +368,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await goToPhase(page, "Design");
   await quickAdd(page, "Browsers -> lb -> api -> dynamodb, cassandra");
   await confirmRoutes(page);
-  await quickAdd(page, "api -> redis");
+  await quickAdd(page, "api -> redis: on write");
   await finishInterview(page);
 
   const diagram = page.getByRole("group", { name: "Diagram" });

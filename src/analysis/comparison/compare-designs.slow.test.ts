@@ -232,6 +232,13 @@ test("leads with a warning if a removal disconnects components", () => {
   expect(compare(before, after).headline.summary).toMatch(/^Warning: requests no longer reach api and postgres/i);
 });
 
+test("leads with a warning if a route skips the new path to a component", () => {
+  const journey = "journey Buy: writes 9/s { users -> api -> postgres";
+  const before = sketchFrom(`api -> stripe\n${journey}; api -> stripe }`);
+  const after = sketchFrom(`api -> queue -> worker -> stripe\n${journey} }`);
+  expect(compare(before, after).headline.summary).toMatch(/^Warning: requests no longer reach stripe/i);
+});
+
 test("gives the price of a change that rounding hides in a large bill", () => {
   const withAdmins = (count: number) =>
     sketchFrom(`users 9/s -> api x900 on m7g.4xlarge; staff 9/s -> admin app x${count} on m7g.large`);

@@ -1,4 +1,5 @@
 import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
+import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import {
   failsBelowLimit,
   formatMaxThroughput,
@@ -15,7 +16,7 @@ import {
 } from "#src/analysis/metrics/text/format-verdict.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -156,12 +157,16 @@ function describeLimit(subject: string, report: AnalysisReport): string {
   return hasLimit ? `${subject} reaches ${formatMaxThroughput(report)}.` : "";
 }
 
-/** Names the components that lost their traffic because no path from a client leads to them anymore. */
+/** Names the components that lost their traffic, because a client has no path to them or none that a journey uses. */
 function findDisconnectedNames(before: ComparedVersion, after: ComparedVersion): readonly string[] {
   const { design } = after;
   const outgoing = groupEdgesBySource(design);
   const clients = [...before.design.journeys.values(), ...design.journeys.values()].map(({ source }) => source);
-  const reached = reachableFrom(clients, (id) => outgoing.get(id)?.map(({ target }) => target));
+  const isNewAndUnused = (edge: DesignEdge): boolean =>
+    !before.design.edges.has(edge.id) && isUnusedEdge(design, edge, itemById(after.report?.edges ?? [], edge.id));
+  const reached = reachableFrom(clients, (id) =>
+    outgoing.get(id)?.flatMap((edge) => (isNewAndUnused(edge) ? [] : edge.target)),
+  );
   return findIdledNodes(before, after).flatMap((id) => (reached.has(id) ? [] : nodeName(design, id)));
 }
 
