@@ -2,9 +2,11 @@ import { ArrowDown, ArrowUp } from "lucide-react";
 import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { heartbeatRule, modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
+import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
 import { edgeStepsOf, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
 import { edgeUsesOf } from "#src/analysis/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
+import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { renameEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
 import { invalidCallReason, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setRange } from "#src/core/design/commands/setting-commands.ts";
@@ -225,7 +227,10 @@ function inferredSettings(
     ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100" : "0"],
   ]);
   if (report === undefined) return inferred;
-  inferred.set("condition", `${capitalize(formatEdgeCondition(design, report))} (inferred)`);
+  const targets = routableEdges(design, edge.source).filter(isPicked);
+  const isChoice = targets.length > 1 && targets.some((target) => target.edge.id === edge.id);
+  const condition = isChoice && report.condition === "always" ? "if routed here" : formatEdgeCondition(design, report);
+  inferred.set("condition", `${capitalize(condition)} (inferred)`);
   inferred.set("networkMs", formatNumber(report.networkMs));
   return inferred;
 }

@@ -88,6 +88,12 @@ describe("a route", () => {
     expect(editor.rates("gateway", "orders", "orders db")).toEqual([5200, 400, 1200]);
   });
 
+  test("takes the count in a connection's label", () => {
+    const editor = open(`orders -> ledger db: 2 writes per order\n${shop}`);
+    editor.trace("buy", ["orders", "ledger db"]);
+    expect(editor.rates("ledger db")).toEqual([80]);
+  });
+
   test("keeps its own count, even after the connection had the same one", () => {
     const editor = open(shop.replace("-> orders db }", "-> orders db: x4 }"));
     editor.set("orders", "orders db", "calls", 4);

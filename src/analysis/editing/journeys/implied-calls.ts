@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
 import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { leadingOperation } from "#src/analysis/inference/rules/guess-from-labels.ts";
+import { labeledCount, leadingOperation } from "#src/analysis/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/document.ts";
@@ -52,8 +52,10 @@ export function labelFields(
 /** Returns the values typed on a connection that carry over to a block's call. */
 function carriedFields(design: Design, journey: Journey, edge: DesignEdge): CallFields {
   const { calls = null, condition = null, ...settings } = userSettings(edge);
+  const label = edge.literalName === true ? "" : (edge.name ?? "");
   return {
-    ...labelFields(design, journey, edge, edge.literalName === true ? "" : (edge.name ?? "")),
+    ...toCallFields({ calls: edge.guessed === undefined ? null : labeledCount(label) }),
+    ...labelFields(design, journey, edge, label),
     ...toCallFields({
       ...settings,
       calls: isPlainRecord(calls) ? Number(calls[journey.id]) : calls,

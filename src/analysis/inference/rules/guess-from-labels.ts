@@ -79,16 +79,23 @@ const callCount = new RegExp(`^(${decimal}) (?:queries|calls|lookups|reads|write
 /** A larger number in a label is more likely a total or an ID. */
 const maxCalls = 9999;
 
+/** Reads a number of calls, as in "3 queries" or "200 followers per post". */
+export function labeledCount(label: string): number | null {
+  const text = withoutNegations(label).toLowerCase();
+  const count = toDecimal((itemsPerRequest.exec(text) ?? callCount.exec(text))?.[1]);
+  return count <= maxCalls && !batchSize.test(text) && !hasAny(tokenize(text), otherAmounts) ? count : null;
+}
+
 function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
   const size = batchSize.exec(text)?.[1];
   const batch = size === undefined ? 0 : Math.round(amountOf(size) ?? 0);
   if (batch >= 1 && batch <= 1e9) guess(edge, "batch", batch, "label");
   if (size !== undefined || isOnMiss || hasAny(edge.label, otherAmounts)) return;
-  const fanOut = toDecimal((itemsPerRequest.exec(text) ?? callCount.exec(text))?.[1]);
+  const fanOut = labeledCount(text);
   const fraction = fractionIn(text);
   const [, after, before] = factor.exec(text) ?? [];
   const times = toDecimal(after ?? before);
-  if (fanOut <= maxCalls) guess(edge, "calls", fanOut, "label");
+  if (fanOut !== null) guess(edge, "calls", fanOut, "label");
   else if (fraction !== null && fraction <= 1)
     guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", fraction, "label");
   else if (times <= maxCalls && after !== "86") guess(edge, "calls", times, "label");
