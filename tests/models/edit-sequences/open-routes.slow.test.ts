@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import type { ConnectionRate } from "#src/analysis/editing/journeys/set-connection-rate.ts";
+import { setJourneyCall } from "#src/analysis/editing/journeys/set-journey-call.ts";
 import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -54,6 +56,10 @@ function open(text: string) {
     },
     setAmount(from: string, to: string, text: string) {
       expect(applyRate(session, required(session.getDesign().edges.get(edgeId(from, to)), to), text)).toBeNull();
+    },
+    setCall(journeyId: string, from: string, to: string, rate: ConnectionRate | undefined) {
+      const edge = required(session.getDesign().edges.get(edgeId(from, to)), to);
+      expect(session.run("Set", setJourneyCall, { journeyId, edge, rate })).toBeNull();
     },
     /** Returns the number of questions. */
     trace(journeyId: string, clicks: readonly string[], answer: "check" | "request" = "check"): number {
@@ -141,6 +147,20 @@ describe("a route", () => {
     editor.set("orders", "stripe", "timeoutMs", 500);
     expect(editor.session.getDesign().journeys).toEqual(journeys);
   });
+});
+
+test("a journey's count at a router leaves its other targets, and Reset leaves no trace", () => {
+  const editor = open(`app -> gateway -> a (service), b (service), c (service)
+journey Look: reads 100/s { app -> gateway }
+gateway -> a: calls: {"Look": 1}; gateway -> b: calls: {"Look": 1}; gateway -> c: routes only`);
+  expect(editor.rates("a", "b", "c")).toEqual([50, 50, 0]);
+  editor.setCall("look", "gateway", "a", { calls: 3 });
+  expect(editor.rates("a", "b", "c")).toEqual([150, 50, 0]);
+  editor.setCall("look", "gateway", "a", undefined);
+  editor.setCall("look", "gateway", "c", { fraction: 0.2 });
+  expect(editor.rates("a", "b", "c")).toEqual([40, 40, 20]);
+  editor.setCall("look", "gateway", "c", undefined);
+  expect(editor.rates("a", "b", "c")).toEqual([50, 50, 0]);
 });
 
 describe("a traced call to a set", () => {

@@ -10,7 +10,7 @@ import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { checkRule, userSettings } from "#src/core/design/guesses.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { isPlainRecord, ownField } from "#src/core/design/json-value.ts";
 import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
 import {
   type FollowedKey,
@@ -117,7 +117,9 @@ function setCount(design: Design, at: JourneyCall, count: number): CommandResult
     return rejectRouteEdit(design, journeyId, `${cause}. Deselect the journey to change the connection.`);
   }
   const all = own === undefined ? [...list.calls, { edge: edge.id }] : list.calls;
-  const calls = withRemainder(all, rivals, 1 - count).flatMap((call) => {
+  // A count above 1 isn't a share, so it takes nothing from a router's other targets.
+  const shared = count > 1 ? all : withRemainder(all, rivals, 1 - count);
+  const calls = shared.flatMap((call) => {
     if (call.edge !== edge.id) return call;
     return count === 0 ? [] : withCount(design, at, call, count);
   });
@@ -159,7 +161,8 @@ function withCount(design: Design, { journeyId, edge }: JourneyCall, old: RouteC
 const resetCall: Command<JourneyCall> = (design, at) => {
   const { journeyId, edge } = at;
   const counts = userSettings(edge)["calls"];
-  if (!isPlainRecord(counts)) return resetListedCall(design, at);
+  const isOverridden = markedCallsOf(design, at).calls.some((call) => call.edge === edge.id && call.overrides);
+  if (!isPlainRecord(counts) || isOverridden) return resetListedCall(design, at);
   // Calls by journey leave out a journey without a value, so it gets the default until all of them have it.
   const reset = { ...counts, [journeyId]: 1 };
   const isUniform = edgeUsesOf(design, edge).every(({ journey }) => reset[journey.id] === 1);
@@ -178,7 +181,12 @@ const resetListedCall: Command<JourneyCall> = (design, at) => {
   const additional = additionalEdgeIds(design, edge.source);
   const isTarget = (id: string): boolean => !additional.includes(id);
   const skips = excluding(list.skips, [edge.id]);
-  const calls = list.calls.map((call): RouteCall => {
+  // An amount can add a call that the connection's calls by journey leave out.
+  const counts = userSettings(edge)["calls"];
+  const hasOtherCall = list.calls.some((call) => !isOwn(call) && isTarget(call.edge));
+  const isAdded = isPlainRecord(counts) && !ownField(counts, journeyId) && (hasOtherCall || !isTarget(edge.id));
+  const kept = isAdded ? list.calls.filter((call) => !isOwn(call)) : list.calls;
+  const calls = kept.map((call): RouteCall => {
     if (isOwn(call)) return isForced ? { edge: edge.id, joined: true } : { ...call, overrides: [] };
     // The targets' shares add up to 100%, so none can follow its connection alone.
     const isShare = isTarget(edge.id) && isTarget(call.edge) && Number(call.calls) < 1;
