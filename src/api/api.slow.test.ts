@@ -98,6 +98,12 @@ test("edit keeps what it doesn't mention, and puts a new component in free space
   expect({ ...after, nodes: [], edges: after.edges?.slice(0, -1) }).toEqual({ ...before, nodes: [] });
 });
 
+test("edit applies a label that looks like a setting, and says that it sets nothing", () => {
+  const { design, notes } = edit(readDesign("web 5/s -> api"), { text: "api -> pg: pool size 20" });
+  expect(design.edges).toContainEqual(expect.objectContaining({ name: "pool size 20" }));
+  expect(notes).toContainEqual(expect.stringContaining("sets nothing"));
+});
+
 test("edit keeps a removed group's members, and adds a new connection to the routes", () => {
   const before = readDesign("core { api }\njourney Buy: writes 5/s {\nweb -> api -> pg\n}");
   const after = edit(before, { remove: "core", text: "api -> fraud service" }).design;

@@ -53,7 +53,7 @@ function applyBlocks({ design, notes }: Edited, text: string): Edited {
   const added = addProposalBlocks(design, findProposalBlocks(text));
   if (!added.ok) return rejectLine(text, { at: added.problem.at, text: formatTextError(added.problem) });
   const { warnings } = added.value;
-  for (const warning of warnings) if (!warning.isNote) rejectLine(text, warning);
+  for (const warning of warnings) if (!warning.isNote && !warning.isKept) rejectLine(text, warning);
   return { design: added.value.design, notes: [...notes, ...warnings.map((warning) => warning.text)] };
 }
 
@@ -161,7 +161,7 @@ function applyText(design: Design, source: string): Edited {
   const { plan, nodes } = planEdit(design, text);
   for (const [id = "", ...others] of plan.ties)
     rejectText(`"${nodeName(design, id)}" is ambiguous`, `an ID in quotes: "${[id, ...others].join('", "')}"`);
-  for (const warning of plan.warnings) if (!warning.isNote) rejectLine(text, warning);
+  for (const warning of plan.warnings) if (!warning.isNote && !warning.isKept) rejectLine(text, warning);
   if (plan.isEmpty) return { design, notes: [] };
   const edited = unwrapCommand(upsertRecords(design, { records: plan.drawn, kinds: kindDirectory }));
   const [lone] = findLoneNames({ plan, nodes });

@@ -16,6 +16,8 @@ export interface ParseWarning {
   readonly text: string;
   /** Set if the text applies in full, and this only reports an assumption. */
   readonly isNote?: boolean;
+  /** Set if the text is valid and stays as a name, label, or note, although it looks like a setting. */
+  readonly isKept?: true;
   /** Set if a typed rate has no effect, so the results would cover less traffic than the author typed. */
   readonly losesRate?: true;
   /** The unquoted name that the warning is about. Another mention can show that it's only a name. */

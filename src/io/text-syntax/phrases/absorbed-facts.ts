@@ -108,7 +108,8 @@ export function warnAboutAbsorbed(
     usage === undefined
       ? `To keep it without this warning, put the ${owner} in quotes.`
       : `Write ${usage}, or put the ${owner} in quotes.`;
-  return { at: { from: from + offset, to: from + offset + text.length }, text: `${effect} ${advice}` };
+  const at = { from: from + offset, to: from + offset + text.length };
+  return { at, text: `${effect} ${advice}`, isKept: true };
 }
 
 type NamedNode = Pick<ParsedNode, "name" | "isQuoted" | "typeText"> & { readonly isGroup?: boolean };
