@@ -15,11 +15,17 @@ test("the home page reopens the last design, shows its max throughput, and start
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
   await expect(card).toContainText(/Max throughput:? [\d,]+\sreq\/s/u, { timeout: 30_000 });
   await expect(card.getByRole("link")).toHaveCount(1);
-  const opening = page.context().waitForEvent("page");
   await clickOver(card.getByText(/^Saved /), "middle");
-  const newTab = await opening;
-  await expect(newTab).toHaveURL(/#\/design\//);
-  await newTab.close();
+  // Playwright sometimes misses a background tab or its first navigation, so ask the browser.
+  const cdp = await page.context().newCDPSession(page);
+  const { browserContextId } = (await cdp.send("Target.getTargetInfo")).targetInfo;
+  const findNewTab = async () =>
+    (await cdp.send("Target.getTargets")).targetInfos.find(
+      (target) => target.browserContextId === browserContextId && target.url.includes("#/design/"),
+    );
+  await expect.poll(findNewTab).toBeDefined();
+  await cdp.send("Target.closeTarget", { targetId: (await findNewTab())?.targetId ?? "" });
+  await expect(card).toBeVisible();
   await card.getByRole("button", { name: /^More actions/ }).click();
   await page.getByRole("menuitem", { name: "Rename" }).click();
   await expect(card.getByRole("textbox")).toBeFocused();
