@@ -66,7 +66,7 @@ async function inspect(design: Design, from: string, to: string) {
 
 const differences = (): Promise<HTMLElement> => find("region", "Journeys that differ");
 
-test("Amount takes a rate, a percentage, or a count, and shows it as stated", async () => {
+test("Amount takes a rate, a percentage, or a count, and shows it as it was typed", async () => {
   const { rateInto } = await inspect(sketchFrom("users reads 1000/s -> api -> db"), "API", "Database");
   for (const [text, rate] of Object.entries({ "0": 0, "1,234/s": 1234, "20%": 200, x3: 3000 })) {
     expect(await enter("Amount", text)).toHaveValue(text);

@@ -6,7 +6,7 @@ import { findNegations, type Negation } from "#src/core/util/negations.ts";
 import { maxScanLength, scanAmounts } from "./facts/scan-amounts.ts";
 import { deploymentWord, subjectOf } from "./facts/split-name.ts";
 import type { ParseWarning } from "./parsed-text.ts";
-import { findSettingWords } from "./phrases/setting-words.ts";
+import { findSettingKeywords } from "./phrases/setting-keywords.ts";
 import { readAmounts } from "./read-amounts.ts";
 import { connector, wordEnds } from "./read-suffixes.ts";
 import { markLostRate } from "./unknown-amount.ts";
@@ -75,7 +75,7 @@ function isRemark({ denied, isAbsence }: Negation, before: string, { isNamed }: 
   // "Do not disturb service" is a name.
   const followsWholeName = before.includes("(") || recognizeName(subject).kind !== null;
   if (namesType && !isAbsence && !followsWholeName) return false;
-  return namesType || hasKeys(amounts) || deploymentWord.test(denied) || findSettingWords(denied).length > 0;
+  return namesType || hasKeys(amounts) || deploymentWord.test(denied) || findSettingKeywords(denied).length > 0;
 }
 
 export function warnAboutNegation(words: string, from: number): ParseWarning {

@@ -53,7 +53,7 @@ export class Editor {
   readonly traced = new Map<string, readonly string[]>();
   /** The ID that each journey had after its trace. */
   private readonly tracedIds = new Map<string, string>();
-  private said: string[] = [];
+  private pendingMessages: string[] = [];
   private edits = 0;
 
   readonly system: System;
@@ -62,7 +62,7 @@ export class Editor {
     this.system = system;
     this.session = openEditableSession(design).session;
     this.session.store.subscribe((state, before) => {
-      if (state.notice && state.notice !== before.notice) this.say(state.notice.text);
+      if (state.notice && state.notice !== before.notice) this.report(state.notice.text);
     });
     // A row can be missing from the table for now, so such a step gets more tries at the end.
     let left = plan;
@@ -111,9 +111,9 @@ export class Editor {
     return (this.named(journey) ?? traced ?? this.cell(journey))?.id ?? null;
   }
 
-  private say(message: string | null): void {
+  private report(message: string | null): void {
     // These notices follow edits that work, so they don't tell the user that a fact was dropped.
-    if (message !== null && !/^(?:Set the route of|The guess for)/.test(message)) this.said.push(message);
+    if (message !== null && !/^(?:Set the route of|The guess for)/.test(message)) this.pendingMessages.push(message);
   }
 
   /** Returns the IDs of the table's rows that have traffic. */
@@ -146,7 +146,7 @@ export class Editor {
   }
 
   private run<Args>(command: Command<Args>, args: Args): void {
-    this.say(this.session.run("Edit", command, args));
+    this.report(this.session.run("Edit", command, args));
   }
 
   attempt(step: Step): boolean {
@@ -160,11 +160,11 @@ export class Editor {
       }
     }
     if (step.typo !== undefined && !this.perform(step, step.typo)) return false;
-    this.said = [];
+    this.pendingMessages = [];
     if (!this.perform(step, 1, step.typo)) return false;
-    this.messages.set(step.id, this.said);
-    if (this.said.length > 0) this.log.push(`  (message: ${this.said.join(" ")})`);
-    this.said = [];
+    this.messages.set(step.id, this.pendingMessages);
+    if (this.pendingMessages.length > 0) this.log.push(`  (message: ${this.pendingMessages.join(" ")})`);
+    this.pendingMessages = [];
     this.done.push(step);
     return true;
   }
@@ -174,8 +174,8 @@ export class Editor {
     const { text } = showText(this.design);
     const typed = wrong !== undefined && text.includes(wrong) ? text.replace(wrong, line) : `${text}\n${line}`;
     const edit = editText(this.design, typed, this.session.getTextHistory());
-    this.say(this.session.applyDesign("Edit text", edit.design, `text ${++this.edits}`));
-    for (const problem of edit.view.problems) this.say(problem.text);
+    this.report(this.session.applyDesign("Edit text", edit.design, `text ${++this.edits}`));
+    for (const problem of edit.view.problems) this.report(problem.text);
     return this.note(`Text: ${line.replaceAll("\n", " ")}`);
   }
 
@@ -268,7 +268,7 @@ export class Editor {
 
   /** The inspector's Amount field and the rate on the canvas have the same handler. */
   private setAmount({ link, by }: { readonly link: Link; readonly by: string }, text: string): true {
-    this.say(applyRate(this.session, this.edge(link) as DesignEdge, text));
+    this.report(applyRate(this.session, this.edge(link) as DesignEdge, text));
     return this.note(`${by === "canvas" ? "Canvas" : "Inspector"}: ${keyOf(link)} = ${text}`);
   }
 
@@ -320,7 +320,7 @@ export class Editor {
       case "holds": {
         if (step.by === "text") return this.type(`"${step.name}" holds "${step.entity}"`);
         const added = addEntity(session, step.entity, this.id(step.name));
-        this.say(added.ok ? null : added.problem);
+        this.report(added.ok ? null : added.problem);
         return this.note(`Inspector: ${step.name} holds ${step.entity}`);
       }
       case "uses":
@@ -341,7 +341,7 @@ export class Editor {
         if (cell === undefined) return false;
         const serviceId = this.lineOf(step.journey)?.service?.id ?? "";
         const args = { source: this.id(client), serviceId, operation, ratePerSecond: scaled(rate) };
-        this.say(applyCellRate(session, "Change rate", args));
+        this.report(applyCellRate(session, "Change rate", args));
         return this.note(`Table: ${client} to ${service}, ${operation}s = ${scaled(rate)}`);
       }
       case "name": {
@@ -378,7 +378,7 @@ export class Editor {
         const count = scaled(step.journey.own[step.link.to] ?? 1);
         if (journeyId === null) return false;
         const own = { journeyId, perSecond: 0, isSet: false, count: null, cell: null };
-        this.say(applyRate(session, edge, `x${count}`, own));
+        this.report(applyRate(session, edge, `x${count}`, own));
         return this.note(
           `Canvas, with ${step.journey.service} ${step.journey.operation}s selected: ${keyOf(step.link)} = x${count}`,
         );

@@ -4,7 +4,7 @@ import { auth, hitRatio, type Known, keyOf, type Link, type System } from "./sys
 
 const idOf = (name: string): string => name.replaceAll(/[^a-z\d]+/gi, "-");
 
-/** Lists which calls a caller makes. The product works out the misses, a router's split, and the replication. */
+/** Lists which calls a caller makes. The product computes the misses, a router's split, and the replication. */
 function listedCalls(system: System, journey: Known, caller: string): readonly object[] {
   const isRouter = system.nodes.get(caller) !== "service";
   const isMade = ({ condition, service = journey.service, entity = journey.entity, to }: Link): boolean =>

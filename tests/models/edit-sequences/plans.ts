@@ -43,21 +43,21 @@ interface Planner extends Dice {
   readonly typesText: boolean;
   /** Picks one of these controls, or the text pane. */
   by<const Control extends string>(...controls: Control[]): Control | "text";
-  /** Decides whether the user states a fact. */
-  states(): boolean;
+  /** Decides whether the user enters a fact. */
+  enters(): boolean;
   push(id: string, action: Action, needs?: string[], after?: string[]): void;
 }
 
-function planComponents({ system, by, states, push }: Planner): void {
+function planComponents({ system, by, enters, push }: Planner): void {
   for (const [name, kind] of system.nodes) {
     push(name, { do: "add", name, kind, by: by("palette") });
     if (kind === "cache") push(`hit ${name}`, { do: "hit ratio", name, by: by("inspector") }, [name]);
     const entity = system.links.find(({ to }) => to === name)?.entity;
-    if (entity && states()) push(`holds ${entity}`, { do: "holds", name, entity, by: by("inspector") }, [name]);
+    if (entity && enters()) push(`holds ${entity}`, { do: "holds", name, entity, by: by("inspector") }, [name]);
   }
 }
 
-function planConnections({ system, chance, by, states, push }: Planner): void {
+function planConnections({ system, chance, by, enters, push }: Planner): void {
   const truth = trueRates(system);
   for (const [index, link] of system.links.entries()) {
     const key = keyOf(link);
@@ -66,8 +66,8 @@ function planConnections({ system, chance, by, states, push }: Planner): void {
     const earlier = system.links.slice(0, index).filter(({ from }) => isOrdered && from === link.from);
     push(key, { do: "connect", link, by: by("canvas") }, [link.from, link.to], earlier.map(keyOf));
     const lookup = link.cache ? [`${link.from} -> ${link.cache}`, `hit ${link.cache}`] : [];
-    if (link.condition && states()) push(`if ${key}`, { do: "condition", link, by: by("inspector") }, [key, ...lookup]);
-    if (link.count === 1 || !states()) continue;
+    if (link.condition && enters()) push(`if ${key}`, { do: "condition", link, by: by("inspector") }, [key, ...lookup]);
+    if (link.count === 1 || !enters()) continue;
     const rate = truth.get(key) ?? 0;
     const control = by("canvas", "inspector");
     if (chance(0.3) && system.journeys.every(({ own }) => !(link.to in own)))
@@ -92,14 +92,14 @@ function planClient(planner: Planner, name: string): void {
 }
 
 function planJourney(
-  { system, isComplete, chance, by, states, push }: Planner,
+  { system, isComplete, chance, by, enters, push }: Planner,
   journey: Known,
   isBlock: boolean,
 ): void {
   const { name, client, service, own, entity } = journey;
   const path = [...pathOf(system, journey).map(keyOf), ...(isBlock ? [] : [`total ${client}`])];
   const differs = Object.keys(own).length > 0;
-  // A copy that's drawn after the trace follows its connections, which is the same only if they state the path.
+  // A copy that's drawn after the trace follows its connections, which is the same only if their settings give that path.
   const isOpen = isComplete && !differs;
   const drawn = callsOf(system, service).filter(({ from }) => !isOpen || from === firstCopyOf(system, service));
   const entries = system.links.filter((link) => link.to === auth || (!isOpen && link.service === service));
@@ -108,13 +108,13 @@ function planJourney(
   const isNew = isBlock || chance(0.15);
   if (isNew)
     push(`path ${name}`, { do: "new journey", journey, clicksAuth, by: isBlock ? "text" : "+ Add" }, path, calls);
-  else if (!states()) return;
+  else if (!enters()) return;
   else {
     push(`rate ${name}`, { do: "rate", journey, by: by("table") }, path);
     if (chance(0.4)) push(`name ${name}`, { do: "name", journey, by: "table" }, path);
     if (differs || chance(0.35)) push(`path ${name}`, { do: "trace", journey, clicksAuth, by: "canvas" }, path, calls);
   }
-  if (entity !== undefined && states())
+  if (entity !== undefined && enters())
     push(`uses ${name}`, { do: "uses", journey, by: by("table") }, [
       `holds ${entity}`,
       ...(isNew ? [`path ${name}`] : path),
@@ -123,7 +123,7 @@ function planJourney(
     push(`own ${name} ${link.from}`, { do: "own count", journey, link, by: "canvas" }, [`path ${name}`, keyOf(link)]);
 }
 
-/** With `isComplete`, the steps state the whole system. Otherwise, they leave some of it to guesses. */
+/** With `isComplete`, the steps enter the whole system. Otherwise, they leave some of it to guesses. */
 export function planOf(system: System, seed: number, isComplete: boolean): Plan {
   const random = dice(seed + 1e6);
   const typesText = random.chance(0.5);
@@ -134,7 +134,7 @@ export function planOf(system: System, seed: number, isComplete: boolean): Plan 
     isComplete,
     typesText,
     by: (...controls) => (typesText && random.chance(0.4) ? "text" : random.pick(controls)),
-    states: () => isComplete || random.chance(0.6),
+    enters: () => isComplete || random.chance(0.6),
     push: (id, action, needs = [], after = []) => steps.push({ ...action, id, needs, after }),
   };
   planComponents(planner);
@@ -143,7 +143,7 @@ export function planOf(system: System, seed: number, isComplete: boolean): Plan 
   return steps.filter(({ needs }) => needs.every((need) => steps.some(({ id }) => id === need)));
 }
 
-/** Any order that a user could follow. Even seeds finish the drawing first. */
+/** Any order that a user could follow. Even seeds finish the diagram first. */
 export function ordered(plan: Plan, seed: number, variant: number): Plan {
   const { pick } = dice(seed * 7 + variant + 2e6);
   const left = new Map(plan.map((step) => [step.id, step]));

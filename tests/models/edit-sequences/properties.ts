@@ -5,12 +5,12 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import { brokenFacts } from "./broken-facts.ts";
 import { dice } from "./dice.ts";
 import { Editor } from "./editor.ts";
 import { arrivalsAt, differenceOf, isNear, ratesOf, resultsOf, shown } from "./measurements.ts";
 import { trueRates } from "./oracle.ts";
 import type { Orders, Plan, Step } from "./plans.ts";
-import { brokenFacts } from "./stated-facts.ts";
 import { copiesOf, keyOf, type Link, pathOf, type System } from "./systems.ts";
 
 export interface Failure {
@@ -47,7 +47,7 @@ function changeBy(editor: Editor, edit: () => void, measure = resultsOf): string
 const failure = (text: string | null | undefined, ...editors: Editor[]): Failure | null =>
   text ? { text, log: editors.flatMap(({ log }, index) => (index > 0 ? ["--- versus ---", ...log] : log)) } : null;
 
-/** Naming a row, tracing it, or giving it an entity states its guessed rate, so a comparable plan also types that rate. */
+/** Naming a row, tracing it, or giving it an entity fixes its guessed rate, so a comparable plan also types that rate. */
 const statesRates = (plan: Plan) =>
   plan.every(
     (step) =>
@@ -66,7 +66,7 @@ function sameRates(system: System, first: Plan, second: Plan): Failure | null | 
 
 function factsHold(system: System, [plan]: readonly Plan[]): Failure | null {
   const editor = enter(system, plan ?? []);
-  const broken = brokenFacts(editor).find(({ isTold }) => !isTold);
+  const broken = brokenFacts(editor).find(({ isReported }) => !isReported);
   return failure(broken && `[${broken.step.do}] ${broken.text}`, editor);
 }
 
@@ -89,10 +89,14 @@ function drawConnection(system: System, plan: Plan, seed: number) {
 }
 
 export const properties: readonly Property[] = [
-  { title: "1a. Each stated fact holds or gets a message (all facts stated)", isComplete: true, check: factsHold },
-  { title: "1b. Each stated fact holds or gets a message (some left to guesses)", isComplete: false, check: factsHold },
+  { title: "1a. Each entered fact holds or gets a message (all facts entered)", isComplete: true, check: factsHold },
   {
-    title: "2. Stating all facts gives the true rates",
+    title: "1b. Each entered fact holds or gets a message (some left to guesses)",
+    isComplete: false,
+    check: factsHold,
+  },
+  {
+    title: "2. Entering all facts gives the true rates",
     isComplete: true,
     shrinks: false,
     check(system, [plan]) {
@@ -103,7 +107,7 @@ export const properties: readonly Property[] = [
     },
   },
   {
-    title: "3a. Two orders give the same rates (all facts stated)",
+    title: "3a. Two orders give the same rates (all facts entered)",
     isComplete: true,
     check: (system, orders) => sameRates(system, ...orders),
   },
@@ -188,9 +192,9 @@ export const properties: readonly Property[] = [
       if (drawn === null) return undefined;
       const { editor, link } = drawn;
       const isWarned = trafficWarnings(editor.design).some(({ edges }) => edges.includes(editor.edge(link)?.id ?? ""));
-      const isTold = isWarned || (editor.messages.get("new") ?? []).length > 0;
+      const isReported = isWarned || (editor.messages.get("new") ?? []).length > 0;
       return failure(
-        (ratesOf(editor.design).get(keyOf(link)) ?? 0) > 1e-4 || isTold ? null : `${keyOf(link)} is idle`,
+        (ratesOf(editor.design).get(keyOf(link)) ?? 0) > 1e-4 || isReported ? null : `${keyOf(link)} is idle`,
         editor,
       );
     },

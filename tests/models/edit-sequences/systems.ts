@@ -8,7 +8,7 @@ export interface Arrow {
 }
 
 export interface Link extends Arrow {
-  /** A user can state it. Without one, every request makes the call. */
+  /** A user can set it. Without one, every request makes the call. */
   readonly condition?: "always" | Operation | "miss";
   readonly count: number;
   /** The cache whose misses make this call. */
@@ -17,9 +17,9 @@ export interface Link extends Arrow {
   readonly service?: string;
   /** The size of the set that the target belongs to. Each call reaches one member. */
   readonly members?: number;
-  /** The entity that the target holds. Only the journeys that use it make the call. */
+  /** The entity stored in the target. Only the journeys that use it make the call. */
   readonly entity?: string;
-  /** A primary sends its writes to a replica. Nobody states or traces that. */
+  /** A primary sends its writes to a replica. The user neither sets nor traces that. */
   readonly replicates?: true;
 }
 

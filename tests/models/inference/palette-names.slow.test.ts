@@ -19,8 +19,8 @@ const usualKinds: Readonly<Record<string, string>> = {
   Mailer: "worker",
 };
 
-/** In each picture, X is the component with the name under test. */
-const pictures = {
+/** In each sketch, X is the component with the name under test. */
+const sketches = {
   routed: ["Users -> Gateway -> Orders, X", "Orders -> Orders DB", "X -> Own DB"],
   called: ["Users -> Orders -> X, Orders DB"],
   broker: ["Users -> Orders -> Orders DB, X", "X -> Audit, Mailer"],
@@ -57,7 +57,7 @@ const stores = ["Read replica", "Analytics DB", "Search index", "Documents", "Se
 const vendors = ["SMS vendor", "Pager vendor", "Payment gateway", "Insurance API", "Email provider"];
 
 describe("a name on a generic palette item has the rates that it has in text", () => {
-  test.each<[kind: string, picture: keyof typeof pictures, names: readonly string[]]>([
+  test.each<[kind: string, sketch: keyof typeof sketches, names: readonly string[]]>([
     ["service", "routed", [...services, ...namesFor("server")]],
     ["service", "called", [...services, ...namesFor("server", "external", "store", "cache", "broker")]],
     ["worker", "consumer", ["Alert worker", "Vitals writer", "Indexer", "Flink", "Lambda", "Stream processor"]],
@@ -65,8 +65,8 @@ describe("a name on a generic palette item has the rates that it has in text", (
     ["cache", "called", ["Session cache", "Slot cache", ...namesFor("cache")]],
     ["queue", "broker", ["Vitals stream", "Order topic", "Event bus", "RabbitMQ", ...namesFor("broker")]],
     ["external-api", "called", [...vendors, ...namesFor("external")]],
-  ])("%s, %s", (kind, picture, names) => {
-    const chains = pictures[picture];
+  ])("%s, %s", (kind, sketch, names) => {
+    const chains = sketches[sketch];
     const typed = (name: string) => sketchFrom(["Users 1000/s", ...chains].join("\n").replaceAll("X", name));
     const drawnRates = names.map((name) => `${name}: ${ratesOf(draw(chains, kind, name).design)}`);
     expect(drawnRates).toEqual(names.map((name) => `${name}: ${ratesOf(typed(name))}`));
@@ -80,7 +80,7 @@ test.each([
   ["relational-database", "Auth"],
   ["queue", "Notifications"],
 ])("a %s named %s keeps its type", (kind, name) => {
-  const drawing = draw(pictures.called, kind, name);
+  const drawing = draw(sketches.called, kind, name);
   expect(drawing.design.nodes.get(drawing.id(name))?.kind).toBe(kind);
 });
 

@@ -8,7 +8,7 @@ import { namesProduct, typeInParentheses } from "../name-qualifiers.ts";
 import { nameKeyOf } from "../node-name-index.ts";
 import type { ParsedNode, ParseWarning } from "../parsed-text.ts";
 import { numberedNoun } from "../unknown-amount.ts";
-import { findSettingWords, type SettingWord } from "./setting-words.ts";
+import { findSettingKeywords, type SettingKeyword } from "./setting-keywords.ts";
 
 /** Words in a name or a label that read like a fact, but set nothing. */
 export interface AbsorbedFact {
@@ -22,20 +22,20 @@ export interface AbsorbedFact {
 export const remarkStart: RegExp = /\s(?:with|as|has)\s/i;
 
 /** Returns true if a setting's word starts the name of a thing, as in "retry queue" and "batch importer". */
-function startsNoun({ offset }: SettingWord, text: string): boolean {
+function startsNoun({ offset }: SettingKeyword, text: string): boolean {
   const [rest = ""] = text.slice(offset).split(/\s(?:by|across|after|on|to)\s/i, 1);
   return recognizeName(rest).kind !== null || /^(?:\S+ ){1,2}\p{L}{4,}[eo]rs?$/u.test(rest);
 }
 
 /** In "worker pool", the last word takes the type of the one before it. */
-function isCollective({ text, offset }: SettingWord, name: string): boolean {
+function isCollective({ text, offset }: SettingKeyword, name: string): boolean {
   const isLast = /^(?: \w)?$/.test(name.slice(offset + text.length));
   return isLast && collectives.has(text.toLowerCase()) && recognizeName(name).kind !== null;
 }
 
 function findAbsence(text: string): AbsorbedFact | undefined {
   const found = findNegations(text).find(
-    ({ isAbsence, denied }) => isAbsence || /\d/.test(denied) || findSettingWords(denied).length > 0,
+    ({ isAbsence, denied }) => isAbsence || /\d/.test(denied) || findSettingKeywords(denied).length > 0,
   );
   return found && { text: found.text, offset: found.offset };
 }
@@ -62,25 +62,25 @@ function findNumber(text: string): AbsorbedFact | undefined {
 
 /** Finds a fact in the text that describes a component, such as the text in its parentheses. */
 export function findInRemark(remark: string, subject: string): AbsorbedFact | undefined {
-  const setting = findSettingWords(remark, subject).find(({ isOrdinary }) => !isOrdinary);
+  const setting = findSettingKeywords(remark, subject).find(({ isOrdinary }) => !isOrdinary);
   return findAbsence(remark) ?? setting ?? findNumber(remark);
 }
 
 export function findInName(name: string): AbsorbedFact | undefined {
   const end = remarkStart.exec(name)?.index ?? name.length;
   const head = name.slice(0, end);
-  const inHead = findSettingWords(head).find(
+  const inHead = findSettingKeywords(head).find(
     (found) => !found.isOrdinary && !startsNoun(found, head) && !isCollective(found, head),
   );
   // Spaces keep the offsets valid.
   const remark = name.slice(end).padStart(name.length);
-  const inRemark = end === name.length ? undefined : (findInRemark(remark, head) ?? findSettingWords(remark)[0]);
+  const inRemark = end === name.length ? undefined : (findInRemark(remark, head) ?? findSettingKeywords(remark)[0]);
   return findAbsence(name) ?? inHead ?? inRemark;
 }
 
 /** Skips the words and numbers that inference reads, such as "async" and "3 queries". */
 export function findInLabel(label: string): AbsorbedFact | undefined {
-  const setting = findSettingWords(label).find((found) => {
+  const setting = findSettingKeywords(label).find((found) => {
     if (found.isOrdinary || isGuessedFrom(found.text)) return false;
     // "Circuit breaker" is a type in "ask circuit breaker", but a setting on its own or after "with".
     const isRemark = found.text === label || remarkStart.test(` ${label.slice(0, found.offset)}`);

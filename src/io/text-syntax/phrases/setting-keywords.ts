@@ -10,7 +10,7 @@ import type { PhraseWording } from "../read-suffixes.ts";
 import { callPhrases } from "./call-phrases.ts";
 
 /** Words that name a setting, in a text that doesn't set it. */
-export interface SettingWord {
+export interface SettingKeyword {
   readonly text: string;
   readonly offset: number;
   /** How to type the setting, as in "“3 retries” after a colon". */
@@ -77,10 +77,10 @@ function termsOfType(name: string): readonly Term[] {
 const maxLength = 200;
 
 /**
- * Finds the words of the syntax's phrases and of the settings' titles, in any inflection.
+ * Finds keywords from the syntax's phrases and the settings' titles, in any inflection.
  * @param subject a component's name, to also find the settings of its type
  */
-export function findSettingWords(text: string, subject?: string): readonly SettingWord[] {
+export function findSettingKeywords(text: string, subject?: string): readonly SettingKeyword[] {
   const words = [...text.slice(0, maxLength).matchAll(word)];
   const typedStems = words.map(([each]) => stemOf(each));
   const terms = subject === undefined ? commonTerms : [...commonTerms, ...termsOfType(subject)];

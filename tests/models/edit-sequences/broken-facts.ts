@@ -16,8 +16,8 @@ import {
   pathOf,
 } from "./systems.ts";
 
-/** Returns the stated facts that don't hold. Each check uses the actual traffic of the caller, so it's local. */
-export function brokenFacts(editor: Editor): readonly { step: Step; text: string; isTold: boolean }[] {
+/** Returns the entered facts that don't hold. Each check uses the actual traffic of the caller, so it's local. */
+export function brokenFacts(editor: Editor): readonly { step: Step; text: string; isReported: boolean }[] {
   const { system, design, done } = editor;
   const totals = ratesOf(design);
   const flows = [...design.journeys.values()].map((journey) => {
@@ -92,7 +92,7 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
     const { link } = step;
     const amount = has(`n ${keyOf(link)}`);
     const condition = has(`if ${keyOf(link)}`) && link.condition;
-    // A miss depends on the lookup, which is a guess unless it's stated too.
+    // A miss depends on the lookup, which is a guess unless the user set it too.
     if (condition === "miss" && !has(`if ${link.from} -> ${link.cache}`)) return [];
     const set = system.links.filter((each) => each.from === link.from && each.members !== undefined);
     const members = link.members === undefined ? 1 : set.filter((each) => has(keyOf(each))).length;
@@ -146,7 +146,7 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
 
   const warnings = trafficWarnings(design).filter(({ level }) => level === "warning");
   // This is generous: any message at that step counts, and so does any warning about the same item.
-  const isTold = (step: Step): boolean => {
+  const isReported = (step: Step): boolean => {
     if ((editor.messages.get(step.id) ?? []).length > 0) return true;
     if (
       step.do === "total" &&
@@ -166,6 +166,6 @@ export function brokenFacts(editor: Editor): readonly { step: Step; text: string
   return done.flatMap((step) =>
     check(step)
       .slice(0, 1)
-      .map((text) => ({ step, text, isTold: isTold(step) })),
+      .map((text) => ({ step, text, isReported: isReported(step) })),
   );
 }
