@@ -9,7 +9,10 @@ exitWithParent();
 await ensureInstalled();
 const env = { PLIMSOLL_DOCS: "write" };
 process.exitCode = await runSteps([
-  { name: "pages and schema", run: () => testWithVitest(["tests/docs/docs.test.ts"], { env }) },
+  {
+    name: "pages and schema",
+    run: () => testWithVitest(["tests/docs/docs.test.ts", "tests/docs/generated-sections.test.ts"], { env }),
+  },
   { name: "predictions for real software", run: () => testWithVitest(["tests/models/real-software"], { env }) },
   {
     name: "keyboard shortcut list",

@@ -1,4 +1,4 @@
-# Publishes the editor. For the repository settings, see docs/self-hosting.md.
+# Publishes the editor. For the repository settings, see docs/reference/self-hosting.md.
 name: Pages
 
 on:

@@ -44,12 +44,15 @@ export function formatCommandReference(program: Command): string {
     return [
       `### ${nameOf(command)}`,
       `${command.description().replace(/^./, (first) => first.toUpperCase())}.`,
-      codeBlock("text", `${usage.join(" ")}\n${formatEntries(entriesOf(command).filter((entry) => !isShared(entry)))}`),
+      codeBlock(
+        "console",
+        `${usage.join(" ")}\n${formatEntries(entriesOf(command).filter((entry) => !isShared(entry)))}`,
+      ),
     ];
   });
   return [
     "### Shared arguments and options",
-    codeBlock("text", formatEntries([...shared].sort()).replace(/^ +/gm, "")),
+    codeBlock("console", formatEntries([...shared].sort()).replace(/^ +/gm, "")),
     ...sections,
   ].join("\n\n");
 }

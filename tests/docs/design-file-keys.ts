@@ -22,7 +22,7 @@ const constraintLabels = {
   maxItems: "(max # items)",
 };
 
-/** Names for the common string lengths. docs/design-file.md defines them above the tables. */
+/** Names for the common string lengths. docs/reference/design-file.md defines them above the tables. */
 const stringTypes: ReadonlyMap<unknown, string> = new Map([
   [64, "ID"],
   [200, "string"],

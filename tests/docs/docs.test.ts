@@ -129,8 +129,10 @@ test("every design file key has a description", () => {
   ).toEqual([]);
 });
 
-test("both example designs in docs/design-file.md handle their peak load", () => {
+test("both example designs in docs/reference/design-file.md handle their peak load", () => {
   expect(
-    readCodeBlocks("docs/design-file.md", "json").map((text) => Number(analyze(readDesign(text)).maxLoad) > 1),
+    readCodeBlocks("docs/reference/design-file.md", "json").map(
+      (text) => Number(analyze(readDesign(text)).maxLoad) > 1,
+    ),
   ).toEqual([true, true]);
 });

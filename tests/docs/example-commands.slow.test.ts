@@ -3,15 +3,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runInProcess } from "#tests/support/run-in-process.ts";
-import { readCodeBlocks } from "./pages.ts";
+import { allPages, readCodeBlocks, readExampleFiles } from "./pages.ts";
 
 type Files = Readonly<Record<string, string>>;
-
-const lastBlockOf = (page: string, language: string): string =>
-  readCodeBlocks(`docs/${page}.md`, language).at(-1) ?? "";
-
-const shop: Files = { "shop.plimsoll.json": lastBlockOf("design-file", "json") };
-const compose = lastBlockOf("importing", "yaml");
 
 const deployment = JSON.stringify({
   apiVersion: "apps/v1",
@@ -22,9 +16,12 @@ const deployment = JSON.stringify({
 const overlay = "resources: [../base]\n";
 const rootModule = 'module "app" {\n  source = "../../modules/app"\n}\n';
 
-const importedFiles: Files = {
-  "compose.yaml": compose,
-  "compose.main.yaml": compose.replace("replicas: 2", "replicas: 1"),
+const [smallDesign = "", shop = ""] = readCodeBlocks("docs/reference/design-file.md", "json");
+
+/** A page's commands can read these files, and the page's own. */
+const commonFiles: Files = {
+  "before.plimsoll.json": smallDesign,
+  "shop.plimsoll.json": shop,
   "k8s/api.yaml": deployment,
   "deploy/base/api.yaml": deployment,
   "deploy/base/kustomization.yaml": "resources: [api.yaml]\n",
@@ -33,17 +30,6 @@ const importedFiles: Files = {
   "infra/modules/app/main.tf": 'resource "aws_instance" "api" {\n  count = 4\n  instance_type = "m6i.xlarge"\n}\n',
   "infra/envs/prod/main.tf": rootModule,
   "infra/envs/staging/main.tf": rootModule,
-};
-
-/** The files that each page's commands read. The package test runs the commands of command-line.md and exports.md. */
-const filesByPage: Readonly<Record<string, Files>> = {
-  risks: shop,
-  "what-if": shop,
-  scaling: shop,
-  simulation: shop,
-  comparison: { "shop.plimsoll.json": lastBlockOf("proposals", "text") },
-  importing: importedFiles,
-  "interview-review": { "answer.txt": lastBlockOf("interview-review", "text") },
 };
 
 function writeFolder(files: Files): string {
@@ -56,27 +42,29 @@ function writeFolder(files: Files): string {
   return folder;
 }
 
-/** Returns the page's `plimsoll` commands, without their comments and pipes. */
+/** Returns the page's `plimsoll` commands without their comments and pipes, except those that start a server. */
 function commandsOf(page: string): readonly string[] {
-  const lines = readCodeBlocks(`docs/${page}.md`, "sh").flatMap((block) => block.split("\n"));
-  return lines.filter((line) => line.startsWith("plimsoll ")).map((line) => line.replace(/ +[#|].*/, ""));
+  const lines = readCodeBlocks(page, "sh").flatMap((block) => block.split("\n"));
+  return lines.filter((line) => /^plimsoll (?!open|mcp)/.test(line)).map((line) => line.replace(/ +[#|>].*/, ""));
 }
 
-test.each(Object.entries(filesByPage))("the commands in docs/%s.md succeed", async (page, files) => {
-  const folder = writeFolder(files);
+const splitArguments = (command: string): readonly string[] =>
+  [...command.matchAll(/"(.*?)"|\S+/g)].slice(1).map(([argument, quoted]) => quoted ?? argument);
+
+test.each(allPages.filter((page) => commandsOf(page).length > 0))("the commands in %s succeed", async (page) => {
+  const folder = writeFolder({ ...commonFiles, ...readExampleFiles(page) });
   // A test thread can't change its working directory.
   const resolve = (argument: string): string =>
-    argument.endsWith(".json") || existsSync(join(folder, argument)) ? join(folder, argument) : argument;
-  const commands = commandsOf(page);
-  expect(commands).not.toEqual([]);
-  for (const command of commands) {
-    const { status, stderr } = await runInProcess(command.split(" ").slice(1).map(resolve));
+    /\.[a-z]+$/.test(argument) || existsSync(join(folder, argument)) ? join(folder, argument) : argument;
+  for (const command of commandsOf(page)) {
+    const { status, stderr } = await runInProcess(splitArguments(command).map(resolve));
     expect.soft(status, `${command}\n${stderr}`).toBe(0);
   }
 });
 
-test("the sketch that docs/text-syntax.md pipes to analyze passes the check", async () => {
-  const [, sketch = ""] = /^echo "(.*)" \| plimsoll analyze -$/m.exec(lastBlockOf("text-syntax", "sh")) ?? [];
+test("the sketch that the text syntax reference pipes to analyze passes the check", async () => {
+  const commands = readCodeBlocks("docs/reference/text-syntax.md", "sh").join("\n");
+  const [, sketch = ""] = /^echo "(.*)" \| plimsoll analyze -$/m.exec(commands) ?? [];
   const file = join(writeFolder({ "sketch.txt": sketch }), "sketch.txt");
   expect(await runInProcess(["analyze", file, "--check"])).toMatchObject({ status: 0, stderr: "" });
 });

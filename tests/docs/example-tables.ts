@@ -1,6 +1,6 @@
 import { editDesign } from "#src/api/edit-design.ts";
 import { connectionName } from "#src/core/design/names.ts";
-import { formatRate } from "#src/core/util/format.ts";
+import { formatMoney, formatRate } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
@@ -53,3 +53,8 @@ export function formatChanges(
     ],
   );
 }
+
+/** By the name of a generated section, formats Plimsoll's answer to `text`, the last code block above the section. */
+export type WorkedExamples = Readonly<Record<string, (text: string, page: string) => string>>;
+
+export const formatCost = (dollars: number | null): string => `${formatMoney(dollars, { digits: 2 })}/month`;

@@ -17,8 +17,11 @@ import { securityHeadersFor } from "#src/server/security-headers.mjs";
 import { formatCommandReference } from "./command-reference.ts";
 import { formatComponentTypes } from "./component-types.ts";
 import { formatKeyTables, listKeys } from "./design-file-keys.ts";
-import { codeBlock, formatTable, inlineCode, readCodeBlocks, readText } from "./pages.ts";
-import { workedExamples } from "./worked-examples.ts";
+import { answerExamples } from "./examples/answer.ts";
+import { sharingExamples } from "./examples/sharing.ts";
+import { sketchingExamples } from "./examples/sketching.ts";
+import { trafficExamples } from "./examples/traffic.ts";
+import { codeBlock, formatTable, inlineCode, readCodeBlockAbove, readCodeBlocks, readText } from "./pages.ts";
 
 function formatServerConfigs(): string {
   const key = "Content-Security-Policy";
@@ -59,7 +62,7 @@ const commandOptionNames = new Set(
   createProgram().commands.flatMap(({ options }) => options.map((option) => option.attributeName())),
 );
 
-/** The arguments that select a design. docs/mcp.md lists them under "Inputs". */
+/** The arguments that select a design. docs/reference/mcp.md lists them under "Inputs". */
 const designArguments = ["design", "file", "rate", "samplingRate", "page", "profiles", "with"];
 
 function formatArguments(names: readonly string[], required: readonly string[] = []): string {
@@ -82,8 +85,7 @@ function formatPhrases(phrases: readonly PhraseWording[]): string {
   return formatTable(["Text", "Meaning"], rows);
 }
 
-/** Generates each section of `docs/`, by the name in its `<!-- from: NAME -->` marker. */
-export const generatedSections: Readonly<Record<string, () => string>> = {
+const referenceSections: Readonly<Record<string, () => string>> = {
   "file-keys": () => formatKeyTables(listKeys(jsonSchema())),
   "call-phrases": () => formatPhrases(callPhrases),
   "journey-phrases": () => formatPhrases(journeyPhrases),
@@ -128,10 +130,18 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
         .map(([name, { description }]) => [inlineCode(name), description]),
     ),
   answer: () => {
-    const example = readDesign(readCodeBlocks("docs/design-file.md", "json").at(-1) ?? "");
+    const example = readDesign(readCodeBlocks("docs/reference/design-file.md", "json").at(-1) ?? "");
     const { design } = loadDesignArgument({ design: example }, "");
-    return codeBlock("text", formatAnalysisResponse(design, {}, false).lines.slice(0, 5).join("\n"));
+    return codeBlock("console", formatAnalysisResponse(design, {}, false).lines.slice(0, 5).join("\n"));
   },
   headers: formatServerConfigs,
-  ...workedExamples,
 };
+
+const workedExamples = { ...sketchingExamples, ...trafficExamples, ...answerExamples, ...sharingExamples };
+
+/** Generates the section of a page that has the marker `<!-- from: NAME -->`. */
+export function generateSection(page: string, name: string): string {
+  const section = referenceSections[name]?.() ?? workedExamples[name]?.(readCodeBlockAbove(page, name), page);
+  if (section === undefined) throw new Error(`${page} has the section "${name}", which has no generator.`);
+  return section;
+}

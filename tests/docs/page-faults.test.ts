@@ -1,19 +1,12 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { parseMarkdown } from "#src/core/design/text/markdown.ts";
 import { anchorOf } from "#src/editor/manual/load-manual-page.ts";
 import { root } from "../../scripts/lib/processes.mjs";
-import { readText } from "./pages.ts";
+import { allPages, readText } from "./pages.ts";
 
-const pages = [
-  "README.md",
-  "CONTRIBUTING.md",
-  "component-library/README.md",
-  ...readdirSync(join(root, "docs"))
-    .filter((name) => name.endsWith(".md"))
-    .map((name) => `docs/${name}`),
-];
+const pages = ["README.md", "CONTRIBUTING.md", "component-library/README.md", ...allPages];
 
 const withoutCodeBlocks = (text: string): string => text.replace(/^ *```.*?^ *```/gms, "");
 const capturesOf = (text: string, pattern: RegExp): readonly string[] =>
@@ -56,7 +49,7 @@ const findMissingFiles = (text: string): readonly string[] =>
 test.each([
   ["a placeholder", findPlaceholders, "Add `COMMIT` here, and run `git show COMMIT`.", "COMMIT"],
   ["an empty table column", findEmptyColumns, "| Action | Keys |\n|---|---|\n| Call |  |", "Keys"],
-  ["a broken link", findBrokenLinks, "[A](#limits), [B](docs/models.md#nothing)", "docs/models.md#nothing"],
+  ["a broken link", findBrokenLinks, "[A](#limits), [B](docs/accuracy.md#nothing)", "docs/accuracy.md#nothing"],
   ["the path of a missing file", findMissingFiles, "`src/cli/` and `src/nothing.ts`", "src/nothing.ts"],
 ])("no page has %s", (_, find, example, fault) => {
   expect(find(example, "README.md")).toEqual([fault]);

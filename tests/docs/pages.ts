@@ -1,8 +1,36 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../scripts/lib/processes.mjs";
 
 export const readText = (path: string): string => readFileSync(join(root, path), "utf8");
+
+/** The guides, in reading order. */
+export const guides: readonly string[] = [
+  "getting-started",
+  "drawing",
+  "importing",
+  "traffic",
+  "analysis",
+  "what-if",
+  "sharing",
+  "interviews",
+  "automation",
+  "accuracy",
+].map((name) => `docs/${name}.md`);
+
+const listMarkdown = (folder: string): readonly string[] =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .filter((path) => path.endsWith(".md"))
+    .map((path) => `${folder}/${path.replaceAll("\\", "/")}`)
+    .sort();
+
+export const referencePages: readonly string[] = listMarkdown("docs/reference");
+
+/** The pages in `docs/`, and the READMEs beside the code and the tests. */
+export const allPages: readonly string[] = [
+  ...listMarkdown("docs"),
+  ...["src", "tests"].flatMap(listMarkdown).filter((path) => path.endsWith("/README.md")),
+];
 
 /** Throws if the file's content differs from `text`. Under `npm run docs`, writes the file instead. */
 export function checkGeneratedFile(path: string, text: string): void {
@@ -34,10 +62,14 @@ export const codeBlock = (language: string, text: string): string => `\`\`\`${la
 export const readCodeBlocks = (path: string, language: string): readonly string[] =>
   [...readText(path).matchAll(new RegExp(`^\`\`\`${language}\n(.*?)\n\`\`\``, "gms"))].map(([, code = ""]) => code);
 
-/** Returns the last code block above the generated section `name`. */
+/** Returns the last code block above the generated section `name`, or an empty string. */
 export function readCodeBlockAbove(path: string, name: string): string {
   const [above = ""] = readText(path).split(`<!-- from: ${name} -->`);
-  const code = [...above.matchAll(/^```\w+\n(.*?)\n```/gms)].at(-1)?.[1];
-  if (code === undefined) throw new Error(`${path} has no example above the section "${name}".`);
-  return code;
+  return [...above.matchAll(/^```\w+\n(.*?)\n```/gms)].at(-1)?.[1] ?? "";
+}
+
+/** Returns the code blocks that follow a `<!-- file: NAME -->` marker, by name. */
+export function readExampleFiles(path: string): Record<string, string> {
+  const blocks = readText(path).matchAll(/^<!-- file: (\S+) -->\n+```\w+\n(.*?\n)```/gms);
+  return Object.fromEntries([...blocks].map(([, name, content]) => [name, content]));
 }

@@ -6,7 +6,7 @@ import { expect, test } from "./support/test.ts";
 test("the shortcuts dialog matches the manual and links to it", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
 
-  await test.step("docs/shortcuts.md lists the same shortcuts as the editor", async () => {
+  await test.step("docs/reference/shortcuts.md lists the same shortcuts as the editor", async () => {
     await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
     await page.keyboard.press("?");
     const help = page.getByRole("dialog", { name: "Keyboard shortcuts" });
@@ -21,7 +21,7 @@ test("the shortcuts dialog matches the manual and links to it", async ({ page })
         ]),
       })),
     );
-    checkGeneratedSections("docs/shortcuts.md", () =>
+    checkGeneratedSections("docs/reference/shortcuts.md", () =>
       groups
         .map(({ title, column, rows }) => `## ${title}\n\n${formatTable(["Action", column], rows.sort())}`)
         .join("\n\n"),

@@ -326,8 +326,8 @@ it("sizes a store from each entity's writes, size, and retention", () => {
 });
 
 it("gives the table that the manual shows for its example", () => {
-  const rows = analyze(required(readCodeBlocks("docs/data.md", "text")[0], "example"))
+  const rows = analyze(required(readCodeBlocks("docs/reference/data.md", "text")[0], "example"))
     .table()
     .match(/^\|.*$/gm);
-  expect(readText("docs/data.md")).toContain(rows?.join("\n"));
+  expect(readText("docs/reference/data.md")).toContain(rows?.join("\n"));
 });

@@ -11,7 +11,7 @@ import { expectNear } from "./simulation-helpers.ts";
 const machineOf = (id: string) => present(findMachine(id));
 const gigabitsOf = (id: string) => (8 * machineOf(id).networkBytesPerSecond) / 1e9;
 
-// docs/machines.md lists the sources of these values.
+// docs/reference/machines.md lists the sources of these values.
 describe("the machine table", () => {
   it.each([
     ["m4.16xlarge", 256, 25, 3.2],

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { flag, recordOf } from "./schema-builders.ts";
 
-/** The traits that each table's records can have. Designs store these IDs, and docs/design-file.md describes them. */
+/** The traits that each table's records can have. Designs store these IDs, and docs/reference/design-file.md describes them. */
 export const traitIds = {
   nodes: [
     "inMemory",

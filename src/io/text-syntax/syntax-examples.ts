@@ -1,4 +1,4 @@
-/** The summary in the help dialog. The full reference is docs/text-syntax.md. */
+/** The summary in the help dialog. The full reference is docs/reference/text-syntax.md. */
 export const syntaxExamples: readonly (readonly [meaning: string, example: string])[] = [
   ["Call", "api -> redis, postgres"],
   ["Async call", "api ~> kafka"],

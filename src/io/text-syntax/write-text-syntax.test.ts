@@ -5,7 +5,7 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import manual from "../../../docs/text-syntax.md?raw";
+import manual from "../../../docs/reference/text-syntax.md?raw";
 import { fieldsOf, readFact, type Subject } from "./declarations/record-facts.ts";
 import releasedTitles from "./declarations/released-titles.test.json" with { type: "json" };
 import { openText } from "./open-text.ts";

@@ -37,7 +37,7 @@ interface Gpu {
   readonly flops: number;
 }
 
-/** The sources of the table's prices. docs/machines.md lists those of the other columns. */
+/** The sources of the table's prices. docs/reference/machines.md lists those of the other columns. */
 export const machinePriceSources: Readonly<Record<Vendor, string>> = {
   aws: "EC2 on-demand prices in us-east-1, as recorded by Karpenter in 2026-07.",
   "google-cloud":

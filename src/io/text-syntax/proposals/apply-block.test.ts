@@ -5,7 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contentOf, modelOf } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import manual from "../../../../docs/text-syntax.md?raw";
+import manual from "../../../../docs/reference/text-syntax.md?raw";
 import { openText } from "../open-text.ts";
 import { parsePastedText } from "../parse-pasted-text.ts";
 import { findProposalBlocks } from "./find-blocks.ts";
