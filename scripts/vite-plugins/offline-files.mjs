@@ -20,7 +20,8 @@ export function offlineFiles() {
         "./",
         ...unhashed,
         ...Object.keys(bundle)
-          .filter((name) => name.startsWith("assets/"))
+          // The manual's screenshots load on demand, to keep the offline cache small.
+          .filter((name) => name.startsWith("assets/") && !name.endsWith(".webp"))
           .sort(),
       ];
       const fingerprint = createHash("sha256")

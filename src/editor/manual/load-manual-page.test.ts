@@ -1,61 +1,63 @@
 import { expect, test } from "vitest";
-import { anchorOf, loadManualPage } from "./load-manual-page.ts";
+import releasedRoutes from "#tests/docs/released-manual-routes.json" with { type: "json" };
+import { anchorOf, loadManualPage, type ManualText } from "./load-manual-page.ts";
+import { filesByPage } from "./manual-files.ts";
+import movedRoutes from "./moved-routes.json" with { type: "json" };
 
-test.each([
-  ["assistants", "mcp"],
-  ["findings", "risks"],
-  ["keys", "shortcuts"],
-  ["parts", "components"],
-  ["programs", "library"],
-  ["together", "collaboration"],
-  ["deploying", "self-hosting"],
-  ["deployment", "machines"],
-])("the released route to %s opens the page %s", async (released, current) => {
-  const page = await loadManualPage(current);
-  expect(page).not.toBeNull();
-  expect(await loadManualPage(released)).toEqual(page);
+const markdownOf = (page: ManualText | null): string =>
+  (page?.content ?? []).filter((item) => typeof item === "string").join("");
+
+/** Returns the routes that open no page, or that name a section that their page doesn't have. */
+async function findBroken(routes: readonly string[]): Promise<readonly string[]> {
+  const broken: string[] = [];
+  for (const route of new Set(routes)) {
+    const page = await loadManualPage(route);
+    const anchors = [...markdownOf(page).matchAll(/^#+ (.*)/gm)].map(([, heading = ""]) => anchorOf(heading));
+    if (page === null || (page.anchor !== undefined && !anchors.includes(page.anchor))) broken.push(route);
+  }
+  return broken;
+}
+
+test("finds a route to a missing page or section", async () => {
+  const routes = ["", "upgrading/compatibility", "upgrading#compatibility", "upgrading/nothing", "nothing"];
+  expect(await findBroken(routes)).toEqual(["upgrading/nothing", "nothing"]);
+});
+
+test("every released page and section opens", async () => {
+  const routes = Object.entries(releasedRoutes).flatMap(([page, anchors]) => [
+    page,
+    ...(anchors.match(/\S+/g) ?? []).map((anchor) => `${page}/${anchor}`),
+  ]);
+  expect(await findBroken([...routes, ...Object.keys(movedRoutes)])).toEqual([]);
 });
 
 test.each([
-  ["cards", "Drawing", "Cards and logos"],
-  ["cards#logos", "Drawing", "Logos"],
-  ["entities-and-endpoints", "Journeys", "Entities and endpoints"],
-  ["real-software", "Accuracy and likely ranges", "Predicted against measured"],
-  ["routes", "Journeys", "Routes and sequence diagrams"],
-  ["text-pane", "Text syntax", "Text pane"],
-  ["import-formats", "Importing", "Import formats"],
-  ["import-formats#drawio", "Importing", "draw.io"],
-  ["load-test-formats", "Calibration", "Load test formats"],
-  ["load-test-formats/caveats", "Calibration", "Caveats"],
-  ["invite-a-friend", "Collaboration", "Invite a remote friend"],
-  ["interview-evaluation", "Interview review and scoring", "How interview diagrams are evaluated"],
-  ["architecture", "Plimsoll manual", "For contributors"],
-  ["testing", "Plimsoll manual", "For contributors"],
-  ["accuracy#first-scores", "Accuracy and likely ranges", "Guesses and advice"],
-  ["storage#format-versions", "Upgrading", "Format versions"],
-  ["storage#results-after-an-upgrade", "Upgrading", "Changed results in 1.1"],
-  ["command-line#coverage", "Reading the analysis", "Coverage"],
-  ["command-line#quotas-and-rate-limits", "Reading the analysis", "Quotas and rate limits"],
-  ["command-line#slo-verdict-and-max-throughput", "Reading the analysis", "SLO verdict and max throughput"],
-  ["command-line#scaling-plan", "Scaling plan", "Use the plan on the command line"],
-  ["command-line#simulation-summary", "Simulation", "Simulation summary"],
-])("the moved route %s opens %s at the section %s", async (route, title, heading) => {
-  const page = await loadManualPage(route);
-  expect(page).toMatchObject({ title, anchor: anchorOf(heading) });
-  expect(page?.source).toContain(`# ${heading}\n`);
+  ["findings", "Risks", undefined],
+  ["models/cpu-limits", "Models and limits", "cpu-limits"],
+  ["real-software", "Measurements of real software", "predicted-against-measured"],
+  ["storage#format-versions", "Upgrading", "format-versions"],
+  ["fidelity", "Model accuracy", undefined],
+])("the route %s opens %s", async (route, title, anchor) => {
+  expect(await loadManualPage(route)).toMatchObject({ title, anchor });
 });
 
-test("every page that was ever published still opens", async () => {
-  const published = `README accuracy analysis architecture calibration cards collaboration command-line components
-    deploying deployment design-file drawing entities-and-endpoints exports getting-started glossary importing inference
-    interview-review interviews journeys json-outputs library load-balancers mcp models performance real-software risks
-    routes scaling shards-and-replicas shortcuts simulation storage testing text-pane text-syntax views what-if`;
-  for (const name of published.split(/\s+/)) expect(await loadManualPage(name), name).not.toBeNull();
-  expect(await loadManualPage("nothing")).toBeNull();
+test("every link in the manual is a route that opens, or a web address", async () => {
+  const pages = await Promise.all([...filesByPage.keys()].map(loadManualPage));
+  const prose = pages.map((page) => markdownOf(page).replace(/^ *```.*?^ *```|`[^`\n]+`/gms, "")).join("\n");
+  const links = [...prose.matchAll(/\]\((?!https?:)(.*?)\)/g)].map(([, link = ""]) => link);
+  expect(links).toContain("#/manual/src-core-engine/availability");
+  expect(await findBroken(links.map((link) => link.replace("#/manual/", "")))).toEqual([]);
 });
 
-test("links to sections of the same page and other pages become routes", async () => {
-  const page = await loadManualPage("import-formats");
-  expect(page?.source).toContain("](#/manual/importing/docker-compose)");
-  expect(page?.source).toContain("](#/manual/models/cpu-limits)");
+test("a guide shows its image between its sections", async () => {
+  const page = await loadManualPage("accuracy");
+  expect(page?.content).toEqual([
+    expect.stringContaining("## Read a likely range"),
+    { url: expect.stringMatching(/^\/.*accuracy\.webp/), alt: expect.stringContaining("uncertain inputs") },
+    expect.stringContaining("## Calibrate from a load test"),
+  ]);
+});
+
+test("the contributor pages open the index", async () => {
+  expect(await loadManualPage("architecture")).toMatchObject({ title: "Plimsoll manual", anchor: "for-contributors" });
 });

@@ -8,8 +8,8 @@ import { usePageTitle } from "#src/editor/widgets/use-page-title.ts";
 import { anchorOf, loadManualPage, type ManualText } from "./load-manual-page.ts";
 import styles from "./manual.module.css";
 
-const notFound: ManualText = { title: "Page not found", source: "The manual has no page with this name." };
-const notLoaded: ManualText = { title: "This page didn't load", source: "Reload the page to try again." };
+const notFound: ManualText = { title: "Page not found", content: ["The manual has no page with this name."] };
+const notLoaded: ManualText = { title: "This page didn't load", content: ["Reload the page to try again."] };
 
 /** Renders a page from `docs/`, the same documentation that ships in the package and the repository. */
 export function ManualPage({ name, onHome }: { readonly name: string; readonly onHome: () => void }) {
@@ -45,7 +45,14 @@ export function ManualPage({ name, onHome }: { readonly name: string; readonly o
         ) : (
           <>
             <h1>{page.title}</h1>
-            <MarkdownView source={page.source} heading="h2" />
+            {page.content.map((item) =>
+              typeof item === "string" ? (
+                <MarkdownView key={item} source={item} heading="h2" />
+              ) : (
+                // The size of a screenshot reserves its space, so that a linked section stays in view.
+                <img key={item.url} src={item.url} alt={item.alt} width={1440} height={900} />
+              ),
+            )}
           </>
         )}
       </main>
