@@ -1,120 +1,86 @@
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { posix } from "node:path";
 import { expect, test } from "vitest";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { analyze, readDesign } from "#src/api/api.ts";
+import { required } from "#src/core/util/required.ts";
 import { jsonSchema, schemaText } from "#src/io/schema/json-schema.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { root } from "../../scripts/lib/processes.mjs";
 import { listKeys } from "./design-file-keys.ts";
-import { generatedSections } from "./generated-sections.ts";
-import { checkGeneratedFile, checkGeneratedSections, formatTable, readCodeBlocks, readText } from "./pages.ts";
+import {
+  allPages,
+  checkGeneratedFile,
+  checkGeneratedSections,
+  formatTable,
+  guides,
+  readCodeBlocks,
+  readText,
+  referencePages,
+} from "./pages.ts";
 
-const pages = readdirSync(join(root, "docs"))
-  .filter((name) => name.endsWith(".md") && name !== "README.md")
-  .sort();
+const manualPages = ["docs/README.md", ...guides, ...referencePages, "docs/upgrading.md"];
+const contributorPages = ["docs/architecture.md", "docs/testing.md"];
 
-// An e2e test checks shortcuts.md, because the list of shortcuts comes from the running editor. A slow test
-// checks accuracy.md.
-test.each(pages.filter((page) => !["shortcuts.md", "accuracy.md"].includes(page)))(
-  "the generated sections of docs/%s are current",
-  (page) => {
-    checkGeneratedSections(
-      `docs/${page}`,
-      (name) => generatedSections[name]?.() ?? expect.fail(`No generator for the section "${name}"`),
-    );
-  },
-);
+const countWords = (path: string): number => readText(path).trim().split(/\s+/).length;
 
-/** The user manual, by task. The contributor pages aren't part of it. */
-const pagesByTask: Readonly<Record<string, readonly string[]>> = {
-  Design: [
-    "getting-started",
-    "drawing",
-    "views",
-    "text-syntax",
-    "importing",
-    "inference",
-    "machines",
-    "accuracy",
-    "data",
-    "shards-and-replicas",
-    "load-balancers",
-  ],
-  Analyze: [
-    "analysis",
-    "journeys",
-    "risks",
-    "what-if",
-    "proposals",
-    "comparison",
-    "scaling",
-    "simulation",
-    "calibration",
-    "models",
-  ],
-  Share: ["exports", "collaboration", "storage", "self-hosting"],
-  Practice: ["interviews", "interview-review"],
-  Automate: ["command-line", "json-outputs", "library", "mcp"],
-  "Look up": ["components", "design-file", "shortcuts", "glossary", "performance", "upgrading"],
-};
-const manualPages = Object.values(pagesByTask).flatMap((names) => names.map((name) => `${name}.md`));
-const contributorPages = ["architecture.md", "testing.md"];
-
-function describePage(name: string, folder = ""): { readonly link: string; readonly summary: string } {
-  const [, title, firstSentence = ""] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(`docs/${name}.md`)) ?? [];
-  return { link: `[${title}](${folder}${name}.md)`, summary: firstSentence.replaceAll("\n", " ") };
+/** Returns a link to the page from `folder`, and the page's first sentence. */
+function describePage(path: string, folder: string): readonly [link: string, summary: string] {
+  const [, title, firstSentence = ""] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(path)) ?? [];
+  return [`[${title}](${posix.relative(folder, path)})`, firstSentence.replaceAll("\n", " ")];
 }
 
-test("the manual's index lists the pages by task, each with its first sentence", () => {
-  const sections = Object.entries(pagesByTask).map(([task, names]) => {
-    const items = names.map((name) => describePage(name)).map(({ link, summary }) => `- ${link}: ${summary}`);
-    return `## ${task}\n\n${items.join("\n")}`;
+test("the manual's index lists every page with its first sentence", () => {
+  const pagesBySection: Record<string, readonly string[]> = { guides, reference: referencePages };
+  checkGeneratedSections("docs/README.md", (section) => {
+    const marker = section === "guides" ? "1." : "-";
+    const items = required(pagesBySection[section], section).map((page) => describePage(page, "docs").join(": "));
+    return items.map((item) => `${marker} ${item}`).join("\n");
   });
-  checkGeneratedSections("docs/README.md", () => sections.join("\n\n"));
-  expect([...manualPages, ...contributorPages].sort()).toEqual(pages);
+  expect([...manualPages, ...contributorPages].sort()).toEqual(allPages.filter((page) => page.startsWith("docs/")));
 });
 
-function findInManual(pattern: RegExp): readonly string[] {
-  return ["README.md", ...manualPages].flatMap((page) => {
-    const matches = readText(`docs/${page}`).match(pattern) ?? [];
-    return matches.map((match) => `${page}: ${match}`);
-  });
+test.each(guides)("%s has an example, one image, and at most 1,500 words", (guide) => {
+  expect(readText(guide)).toMatch(/^```\w+$/m);
+  expect(readText(guide).match(/^!\[.+\]\(.+\)$/gm)).toHaveLength(1);
+  expect(countWords(guide)).toBeLessThanOrEqual(1500);
+});
+
+function findIn(pages: readonly string[], pattern: RegExp): readonly string[] {
+  return pages.flatMap((page) => (readText(page).match(pattern) ?? []).map((match) => `${page}: ${match}`));
 }
 
 test("the manual has no commit hash", () => {
   // Requires a digit and a letter, so that numbers and words such as "defaced" don't match.
   const commitHash = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,40}\b/g;
   expect("`ce0ebc1` defaced 1000000 70cb5b32".match(commitHash)).toEqual(["ce0ebc1", "70cb5b32"]);
-  expect(findInManual(commitHash)).toEqual([]);
+  expect(findIn(manualPages, commitHash)).toEqual([]);
 });
 
-test("the manual links to no contributor page, because the editor doesn't have them", () => {
-  expect(findInManual(new RegExp(`\\]\\((${contributorPages.join("|")})`, "g"))).toEqual([]);
+test("no page describes how an earlier release behaved", () => {
+  const history =
+    /\b(?:(?:since|new in|before|until) (?:version |release )?1\.[01]\b(?![\d×%])|formerly|ha(?:s|ve) since)/gi;
+  expect("New in 1.1. Limits have since grown until 1.1× load.".match(history)).toEqual(["New in 1.1", "have since"]);
+  // The upgrade steps depend on the release that the reader has.
+  const pages = allPages.filter((page) => page !== "docs/upgrading.md");
+  expect(findIn(["README.md", ...pages], history)).toEqual([]);
 });
 
-test("the README has the current URL shortener metrics and list of pages", async () => {
+test("the README has the current URL shortener metrics and list of guides", async () => {
   const context = contextOf(await templateDesign("url-shortener"));
   const metrics = Object.values(headlineTiles(context.design, context.report, null)).map(
     ({ label, value, unit }) => `${label}: **${`${value} ${unit}`.trim()}**`,
   );
   const headline = `> ${formatLead(context.design, context.report)}\n>\n> ${metrics.join(" · ")}`;
-  const topics = formatTable(
-    ["Topic", "Pages"],
-    Object.entries(pagesByTask).map(([task, names]) => [
-      task,
-      names.map((name) => describePage(name, "docs/").link).join(", "),
-    ]),
+  const guideTable = formatTable(
+    ["Guide", "Task"],
+    guides.map((guide) => describePage(guide, ".")),
   );
-  checkGeneratedSections("README.md", (name) => (name === "topics" ? topics : headline));
+  checkGeneratedSections("README.md", (name) => (name === "guides" ? guideTable : headline));
 });
 
-test("the README links every page and has at most 600 words", () => {
-  const readme = readText("README.md");
-  expect(pages.filter((page) => !readme.includes(`(docs/${page})`))).toEqual([]);
-  expect(readme.split(/\s+/).length).toBeLessThanOrEqual(600);
+test("the README has at most 600 words", () => {
+  expect(countWords("README.md")).toBeLessThanOrEqual(600);
 });
 
 test("the published JSON Schema is current", () =>

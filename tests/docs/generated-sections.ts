@@ -17,6 +17,7 @@ import { securityHeadersFor } from "#src/server/security-headers.mjs";
 import { formatCommandReference } from "./command-reference.ts";
 import { formatComponentTypes } from "./component-types.ts";
 import { formatKeyTables, listKeys } from "./design-file-keys.ts";
+import { accuracyExamples } from "./examples/accuracy.ts";
 import { answerExamples } from "./examples/answer.ts";
 import { sharingExamples } from "./examples/sharing.ts";
 import { sketchingExamples } from "./examples/sketching.ts";
@@ -137,7 +138,13 @@ const referenceSections: Readonly<Record<string, () => string>> = {
   headers: formatServerConfigs,
 };
 
-const workedExamples = { ...sketchingExamples, ...trafficExamples, ...answerExamples, ...sharingExamples };
+const workedExamples = {
+  ...sketchingExamples,
+  ...trafficExamples,
+  ...answerExamples,
+  ...sharingExamples,
+  ...accuracyExamples,
+};
 
 /** Generates the section of a page that has the marker `<!-- from: NAME -->`. */
 export function generateSection(page: string, name: string): string {

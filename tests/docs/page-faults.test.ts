@@ -41,16 +41,19 @@ const findBrokenLinks = (text: string, page: string): readonly string[] =>
     );
   });
 
-const findMissingFiles = (text: string): readonly string[] =>
-  capturesOf(text, /[` ]((?:src|tests|scripts|component-library)\/[a-z\d./-]*)(?=[` ])/g).filter(
-    (path) => !existsSync(join(root, path)),
-  );
+/** A path starts at the repository's root, or at a layer's folder in `src/`. */
+function findMissingFiles(text: string): readonly string[] {
+  const rootPaths = capturesOf(text, /[` ]((?:src|tests|scripts|component-library)\/[a-z\d./-]*)(?=[` ])/g);
+  const layerPaths = capturesOf(text, /`((?:core|analysis|io|editor|features|app)\/[a-z\d./-]*(?:\.tsx?|\/))`/g);
+  return [...rootPaths, ...layerPaths.map((path) => `src/${path}`)].filter((path) => !existsSync(join(root, path)));
+}
 
 test.each([
   ["a placeholder", findPlaceholders, "Add `COMMIT` here, and run `git show COMMIT`.", "COMMIT"],
   ["an empty table column", findEmptyColumns, "| Action | Keys |\n|---|---|\n| Call |  |", "Keys"],
   ["a broken link", findBrokenLinks, "[A](#limits), [B](docs/accuracy.md#nothing)", "docs/accuracy.md#nothing"],
   ["the path of a missing file", findMissingFiles, "`src/cli/` and `src/nothing.ts`", "src/nothing.ts"],
+  ["the path of a missing module", findMissingFiles, "`io/svg/` and `io/nothing.ts`", "src/io/nothing.ts"],
 ])("no page has %s", (_, find, example, fault) => {
   expect(find(example, "README.md")).toEqual([fault]);
   expect(pages.flatMap((page) => find(readText(page), page).map((found) => `${page}: ${found}`))).toEqual([]);

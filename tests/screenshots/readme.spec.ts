@@ -10,5 +10,5 @@ test("README.md", async ({ page }) => {
   await expect(answer(page)).toContainText("Handles");
   await expect(savedIndicator(page)).toBeVisible();
   await settledBoxOf(page.locator(".react-flow__node-component").first());
-  await saveScreenshot(page, "editor");
+  await saveScreenshot(page, "../editor");
 });

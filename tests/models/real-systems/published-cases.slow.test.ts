@@ -59,7 +59,7 @@ test("at least 75% of the likely ranges contain the published value, and they ar
     const widths = rows.filter((row) => row.metric === metric).map(({ low, high }) => high / low);
     expect(sampleQuantile(widths, 0.5), metric).toBeLessThanOrEqual(maxWidth);
   }
-  await expect(accuracyChart(rows)).toMatchFileSnapshot("../../../docs/images/accuracy.svg");
+  await expect(accuracyChart(rows)).toMatchFileSnapshot("../../../docs/images/published-cases.svg");
 });
 
 test.each(["kafka", "redpanda", "pulsar"])(
