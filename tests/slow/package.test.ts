@@ -208,23 +208,17 @@ describe("installed from a tarball", () => {
   });
 
   test("the commands and code examples in the docs run", () => {
-    writeFileSync(
-      join(folder, "shop.plimsoll.json"),
-      readCodeBlocks("docs/reference/design-file.md", "json").at(-1) ?? "",
-    );
-    writeFileSync(
-      join(folder, "before.plimsoll.json"),
-      readCodeBlocks("docs/reference/design-file.md", "json")[0] ?? "",
-    );
-    const texts = readCodeBlocks("docs/reference/command-line.md", "text");
-    writeFileSync(join(folder, "review.txt"), texts.find((text) => text.includes('proposal "')) ?? "");
-    const lines = ["command-line", "exports"].flatMap((page) =>
-      readCodeBlocks(`docs/${page}.md`, "sh").flatMap((example) => example.split("\n")),
-    );
-    expect(lines.length).toBeGreaterThan(4);
-    for (const line of lines) expect(plimsoll(line.replace(/^plimsoll | +#.*/g, "")).status, line).toBe(0);
-    writeFileSync(join(folder, "example.js"), readCodeBlocks("docs/reference/library.md", "js").join("\n"));
-    expect(run(process.execPath, ["example.js"]).stdout).toMatch(/^2 \d.*\n4 \d/);
+    const guide = "docs/automation.md";
+    const runScript = (page: string): string => {
+      writeFileSync(join(folder, "example.mjs"), readCodeBlocks(page, "js").join("\n"));
+      return run(process.execPath, ["example.mjs"]).stdout;
+    };
+    const shop = readCodeBlocks("docs/reference/design-file.md", "json").at(-1) ?? "";
+    writeFileSync(join(folder, "shop.plimsoll.json"), shop);
+    writeFileSync(join(folder, "shop.line.txt"), readCodeBlocks(guide, "text").join("\n"));
+    expect(plimsoll("analyze shop.line.txt --check").status).toBe(0);
+    expect(readCodeBlocks(guide, "console")).toContain(runScript(guide).trim());
+    expect(runScript("docs/reference/library.md")).toMatch(/^2 \d.*\n4 \d.*4 → 8 instances/s);
     expect(JSON.parse(plimsoll("schema").stdout)).toHaveProperty("properties.nodes");
   });
 
