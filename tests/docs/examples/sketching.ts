@@ -1,13 +1,16 @@
+import { posix } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
+import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { readDesign } from "#src/api/api.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { formatRate } from "#src/core/util/format.ts";
+import { readableFormats } from "#src/io/formats/formats.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { formatCallRates, runExample, type WorkedExamples } from "../example-tables.ts";
-import { formatTable, inlineCode } from "../pages.ts";
+import { formatTable, inlineCode, readCodeBlocks } from "../pages.ts";
 
 function formatImport(text: string): string {
   const design = unwrapOrThrow(readDesignValue(readDesign(text, { rate: 1000 }), kindDirectory));
@@ -22,9 +25,48 @@ function formatImport(text: string): string {
   return formatTable(["Component", "Type", "Instances", "Called by", "Traffic"], rows);
 }
 
+function formatTiles(_: string, page: string): string {
+  const { design, report } = runExample(readCodeBlocks(page, "text").join("\n"));
+  const tiles = Object.values(headlineTiles(design, report, null));
+  const rows = tiles.map(({ label, value, unit }) => [label, `${value} ${unit}`.trim()]);
+  return formatTable(["Tile", "Value"], rows);
+}
+
+/** The folder of each reader's README, if it isn't the reader's own. An empty name is the folder of all readers. */
+const readmeFolders: Readonly<Record<string, string>> = {
+  hcl: "terraform",
+  excalidraw: "drawio",
+  mermaid: "",
+  plantuml: "",
+  structurizr: "",
+  d2: "",
+};
+
+/** The registry lists a shared extension only once. */
+const sharedExtensions: Readonly<Record<string, readonly string[]>> = {
+  kubernetes: [".yaml", ".yml", ".json"],
+  terraform: [".json"],
+  traces: [".json"],
+  structurizr: [".json"],
+  drawio: [".svg", ".png", ".html"],
+  excalidraw: [".svg", ".png"],
+};
+
+function formatImportFormats(): string {
+  const byTitle = [...readableFormats].sort((a, b) => a.title.localeCompare(b.title, "en"));
+  const rows = byTitle.map(({ title, folder, fileTypes }) => {
+    const readme = posix.join("../../src/io/formats", readmeFolders[folder] ?? folder, "README.md");
+    const extensions = [...fileTypes, ...(sharedExtensions[folder] ?? [])];
+    return [`[${title}](${readme})`, extensions.map(inlineCode).join(", ")];
+  });
+  return formatTable(["Format", "Extensions"], rows);
+}
+
 const formatRates = (text: string): string => formatCallRates({ Rate: runExample(text) });
 
 export const sketchingExamples: WorkedExamples = {
   "route-rates": formatRates,
   "compose-import": formatImport,
+  "first-answer": formatTiles,
+  "import-formats": formatImportFormats,
 };
