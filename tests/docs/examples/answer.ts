@@ -1,6 +1,8 @@
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { catalog } from "#library/catalog.ts";
+import { structuralRules } from "#src/analysis/risks/rules/structural-rules.ts";
 import { plan, readDesign, whatIf } from "#src/api/api.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatMultiple, formatRate } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import {
@@ -12,12 +14,12 @@ import {
   type WorkedExamples,
 } from "../example-tables.ts";
 import { formatTable, inlineCode } from "../pages.ts";
+import { formatAnswer, shopExamples } from "./answer-shop.ts";
 
 function formatSeverities(text: string): string {
   const slo = "shoppers 99.99% availability";
-  const [before = [], after = []] = [runExample(text), runExample(text, slo)].map(
-    ({ design }) => solvedStateOf(design, {}).report.risks,
-  );
+  const before = solvedStateOf(runExample(text).design, {}).report.risks;
+  const after = solvedStateOf(runExample(text, slo).design, {}).report.risks;
   const riskOf = (risks: typeof before, rule: string) => {
     const found = risks.find((risk) => risk.rule === rule);
     return required(found, `a risk from ${rule}`);
@@ -45,7 +47,7 @@ function formatWhatIf(text: string, options: Parameters<typeof whatIf>[1]): stri
 }
 
 function formatScalingSteps(text: string): string {
-  const { steps } = plan(readDesign(text), { load: 10, steps: true });
+  const { steps } = plan(readDesign(text), { load: 100, steps: true });
   const formatLoad = (load: number): string => formatMultiple(load, { digits: 2 });
   return formatTable(
     ["Load", "Change", "Cost at the highest load"],
@@ -57,17 +59,38 @@ function formatScalingSteps(text: string): string {
   );
 }
 
-function formatHeadline(text: string): string {
+function formatPreview(text: string, requestsPerSecond: number): string {
   const { design, report } = runExample(text);
-  return `**${formatLead(design, report)}**`;
+  const peak = report.journeys.reduce((sum, journey) => sum + journey.offeredPerSecond, 0);
+  return formatAnswer(design, solvedStateOf(design, { load: requestsPerSecond / peak }).report);
+}
+
+/** These rules have no titles, so the list groups their IDs by category. */
+function formatStructuralRules(): string {
+  const rows = [...groupBy(structuralRules, ({ category }) => category)].map(([category, rules]) => [
+    capitalize(category.replaceAll("-", " ")),
+    unique(rules.map(({ id }) => inlineCode(id)))
+      .sort()
+      .join(", "),
+  ]);
+  return formatTable(["Category", "Rules"], rows.sort());
+}
+
+function formatComponentRules(): string {
+  const rules = [...catalog.values()].flatMap((kind) => kind.rules);
+  const titles = new Map(rules.map(({ id, title }) => [inlineCode(id), title]));
+  return formatTable(["Rule", "Risk"], [...titles].sort());
 }
 
 export const answerExamples: WorkedExamples = {
+  ...shopExamples,
   severities: formatSeverities,
-  "overload-answer": formatHeadline,
+  "structural-rules": formatStructuralRules,
+  "component-rules": formatComponentRules,
   outcomes: formatOutcomes,
-  "spike-answer": (text) => formatWhatIf(text, { spike: 3, for: "10m" }),
-  "failure-answer": (text) => formatWhatIf(text, { down: "api=1", for: "10m" }),
+  "load-answer": (text) => formatPreview(text, 4000),
+  "spike-answer": (text) => formatWhatIf(text, { spike: 3, for: "1h" }),
+  "failure-answer": (text) => formatWhatIf(text, { down: "orders-postgres=1", for: "10m" }),
   "scaling-steps": formatScalingSteps,
   "instance-counts": (text) =>
     formatChanges(text, ["users reads 2700/s"], {
