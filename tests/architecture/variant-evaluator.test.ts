@@ -18,7 +18,6 @@ const entryPoints = [
   "src/analysis/paths/service-reports.ts",
   "src/editor/workers/analysis-loop.ts",
   "src/editor/workers/background-runner.ts",
-  "src/features/interview/model/on-call/pick-incident.ts",
   "src/io/import/apply-measurements.ts",
   // These only validate the routes that the user wrote.
   "src/cli/read-design.ts",

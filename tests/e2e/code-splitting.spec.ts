@@ -14,7 +14,6 @@ const lazyFeatures = [
   { what: "the interview review", words: "Playback position" },
   { what: "follow-up questions", words: "Answer in your own words" },
   { what: "goals", words: "Save as question" },
-  { what: "the on-call exercise", words: "Reveal root cause" },
   { what: "the interview list", words: "Your interviews" },
   { what: "the rubric", words: "but doesn't read prose" },
   { what: "the list of component pages", words: "component-library/cache/README.md" },

@@ -94,10 +94,6 @@ test("the home page opens templates from the command palette, sorts designs, and
   await page.goBack();
 
   await page.getByRole("tab", { name: "Five-minute practice" }).click();
-  const start = (name: RegExp) => page.getByRole("region", { name: "Sharding" }).getByRole("button", { name }).click();
-  await start(/Goal/);
+  await page.getByRole("region", { name: "Sharding" }).getByRole("button", { name: /Goal/ }).click();
   await expect(page.getByRole("region", { name: "Goal" })).toContainText("The design handles 3× peak load");
-  await page.goBack();
-  await start(/On call/);
-  await expect(page.getByRole("heading", { name: /^On call for Sharded database/ })).toBeAttached();
 });

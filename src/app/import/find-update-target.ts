@@ -24,7 +24,7 @@ async function findRefusal(session: Session): Promise<string | null> {
   const { screen } = currentRoute();
   const { designId, saveState } = session.getState();
   const isInterview =
-    ["interview", "join", "on-call"].includes(screen) ||
+    ["interview", "join"].includes(screen) ||
     (screen === "design" && (await findActiveInterview(designId).catch(() => null)) !== null);
   if (isInterview) return "The open design is part of an interview";
   // Version history shows a read-only canvas in place of the session's own.

@@ -20,10 +20,7 @@ interface CanvasFrameProps {
   readonly page?: ReactNode;
 }
 
-/**
- * Lays out a canvas and a side pane, with the editor's shortcuts. Used by the interview review
- * and the on-call exercise.
- */
+/** Lays out the interview review's canvas and side pane, with the editor's shortcuts. */
 export function CanvasFrame({ title, top, page, ...panes }: CanvasFrameProps) {
   const [dialog, showDialog] = useState<ShellDialog | null>(null);
   useShellActions({ showDialog, showPane: null, isPaneShown: true });

@@ -100,7 +100,7 @@ test("an exercise starts in one click, and a repair question takes the shortest 
   expect(replication.queryByRole("button", { name: /Failure drill/ })).toBeNull();
   await userEvent.click(replication.getByRole("button", { name: /Goal: handle 3× peak load/ }));
   await waitFor(() =>
-    expect(onExercise).toHaveBeenCalledWith(expect.objectContaining({ name: "Primary with read replicas" }), "goal"),
+    expect(onExercise).toHaveBeenCalledWith(expect.objectContaining({ name: "Primary with read replicas" })),
   );
   await userEvent.click(replication.getByRole("button", { name: /^Lost writes after failover/ }));
   await expectStart("failover-lost-writes", "mid", 30);
