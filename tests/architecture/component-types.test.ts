@@ -12,7 +12,6 @@ const productTables = [
   "src/core/component-api/deployment/released-presets.ts",
   "src/analysis/comparison/guarantees/product-facts.ts",
   "src/editor/shared/components/successors-by-kind.ts",
-  "src/features/guide/model/selection/option-blueprints.ts",
   "src/io/formats/terraform/resource-types.ts",
   // Its price IDs match the IDs of the storage types.
   "src/core/design/prices.ts",

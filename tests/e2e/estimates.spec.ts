@@ -2,7 +2,7 @@ import { openSection } from "./support/analysis-pane.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the selection guide ranks options with sources, and applies one in one undo step", async ({ page }) => {
+test("the selection guide ranks options with sources, and adds one in one undo step", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Redirect API").click();
   await openSection(page, "Capacity estimate");
@@ -21,9 +21,8 @@ test("the selection guide ranks options with sources, and applies one in one und
 
   await guide.getByLabel("What consistency do you need?").selectOption("Multi-record transactions");
   await guide.getByLabel("Is data loss acceptable?").selectOption("No");
-  await guide.getByRole("button", { name: "Use option" }).first().click();
-  await page.getByRole("menuitem", { name: "Add downstream of Redirect API" }).click();
-  const added = componentNode(page, "PostgreSQL");
+  await ranked.first().getByRole("button", { name: "Add relational database" }).click();
+  const added = componentNode(page, "Relational database");
   await expect(added).toBeInViewport();
   await page.getByRole("button", { name: /^Undo/ }).click();
   await expect(added).toHaveCount(0);
@@ -31,10 +30,4 @@ test("the selection guide ranks options with sources, and applies one in one und
   await page.getByRole("searchbox", { name: "Search the guide" }).fill("Queue vs. stream vs. topic");
   await guide.getByLabel("Who receives each message?").selectOption("One of several workers");
   await expect(ranked.first()).toContainText("Message queue");
-
-  await page.getByRole("searchbox", { name: "Search the guide" }).fill("Caching strategies");
-  await guide.getByLabel("What is the workload?").selectOption("Written but rarely read");
-  await guide.getByRole("button", { name: "Use option" }).first().click();
-  await page.getByRole("menuitem", { name: /^Apply to / }).click();
-  await expect(page.getByLabel("Strategy", { exact: true })).toHaveValue("write-around");
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
 import { allSelections } from "#tests/support/guide/all-selections.ts";
 import { type Answers, rankOptions } from "./selection.ts";
 
@@ -31,6 +32,12 @@ describe.each(allSelections.map((selection) => [selection.id, selection] as cons
       expect(rankOptions(selection, bestAnswers)[0]?.option.id).toBe(id);
     }
   });
+});
+
+test("options name only known component types", () => {
+  const kinds = allSelections.flatMap(({ options }) => options.flatMap(({ kind }) => kind ?? []));
+  expect(kinds).toContain("relational-database");
+  expect(kinds.filter((kind) => !catalog.has(kind))).toEqual([]);
 });
 
 const examples: readonly (readonly [selection: string, useCase: string, expected: string, answers: Answers])[] = [

@@ -32,7 +32,7 @@ const titled = { id: v.string(), title: v.string() };
 const fileSchema = v.strictObject({
   ...titled,
   criteria: v.array(v.strictObject({ ...titled, isMultiple: v.boolean(), answers: v.array(v.strictObject(titled)) })),
-  options: v.array(v.strictObject({ ...titled, examples: v.string() })),
+  options: v.array(v.strictObject({ ...titled, examples: v.string(), kind: v.exactOptional(v.string()) })),
   /** Rows of answer, weight, reason, and source, by option ID. A weight is a judgment call based on its reason. */
   verdicts: v.record(
     v.string(),

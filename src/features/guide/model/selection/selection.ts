@@ -26,6 +26,8 @@ export interface Option {
   readonly title: string;
   /** Example products or settings for this option. */
   readonly examples: string;
+  /** The component type to add. Absent if the option is a setting or a pattern of several components. */
+  readonly kind?: string;
 }
 
 /**
