@@ -18,20 +18,13 @@ import { ReadOnlyFields } from "#src/features/versions/ui/read-only-fields.tsx";
 import { GoalsHost } from "./interview/goals-host.tsx";
 import { PreviewableCanvas } from "./previewable-canvas.tsx";
 
-const LazyTracesPanel = lazyComponent(
-  async () => (await import("#src/editor/simulation-pane/traces/traces-panel.tsx")).TracesPanel,
-);
-
 const LazyTextPane = lazyComponent(async () => (await import("./app-text-pane.tsx")).AppTextPane);
 
 const ScenarioEditor = lazyComponent(
   async () => (await import("#src/editor/simulation-pane/scenarios/scenario-details.tsx")).ScenarioDetails,
 );
 
-export const paneSlots: PaneSlots = {
-  traces: <LazyTracesPanel />,
-  ScenarioEditor,
-};
+export const paneSlots: PaneSlots = { ScenarioEditor };
 
 /** The panes and other elements that plug into the editor's layout. */
 export type EditorSlots = Omit<ComponentProps<typeof Shell>, "people" | "onHome">;

@@ -136,8 +136,9 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   });
 
   await test.step("a command focuses its section", async () => {
-    await runCommand(page, "Show traces");
-    await expect(paneSection(page, "Traces").getByRole("heading", { name: "Traces" }).first()).toBeFocused();
+    await runCommand(page, "Show latency percentiles");
+    const section = paneSection(page, "Latency percentiles");
+    await expect(section.getByRole("heading", { name: "Latency percentiles" }).first()).toBeFocused();
   });
 
   await test.step("a risk selects its components", async () => {

@@ -1,6 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { metricTile, openTab, paneSection } from "./support/analysis-pane.ts";
+import { metricTile, openTab } from "./support/analysis-pane.ts";
 import { componentNode, loadSlider, openTemplate, runCommand, savedIndicator, storedDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { newScenario, openQuestion, whatIfPanel } from "./support/what-if.ts";
@@ -118,21 +118,12 @@ test("a simulation runs by keyboard, with reduced motion, and at max speed", asy
     await expect(playhead(page)).not.toHaveAttribute("aria-valuenow", "0");
   });
 
-  await test.step("a run at max speed ends with a summary and request traces", async () => {
+  await test.step("a run at max speed ends with a summary", async () => {
     await player(page).getByRole("button", { name: "Stop" }).click();
     await openTab(page, "Overview");
     await runCommand(page, "Simulate at max speed");
     await expect(player(page).getByRole("status")).toContainText("Simulation finished", longTimeout);
     await expect(player(page).getByRole("region", { name: "Run summary" })).toContainText("Failed requests");
-    await runCommand(page, "Show simulation details");
-    const traces = paneSection(page, "Traces");
-    const requests = traces.getByRole("grid").filter({ hasText: "Arrived at" });
-    await requests.getByRole("row").nth(2).click();
-    await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
-    const steps = traces.getByRole("list", { name: "Request spans" });
-    await expect(steps.getByRole("listitem").nth(1)).toContainText(/queueing .*, service /);
-    await traces.getByRole("button", { name: "Show as table" }).click();
-    await expect(traces.getByRole("table", { name: "Request spans" })).toContainText("Queueing");
   });
 });
 

@@ -3,12 +3,11 @@ import type { Design, Scenario } from "#src/core/design/document.ts";
 
 /** Content that other panes and features supply, because the analysis pane can't import them. */
 export interface PaneSlots {
-  readonly traces: ReactNode;
   readonly ScenarioEditor: ComponentType<{ readonly design: Design; readonly scenario: Scenario }>;
   readonly aboveOverview?: ReactNode;
 }
 
-export const PaneSlotsContext = createContext<PaneSlots>({ traces: null, ScenarioEditor: () => null });
+export const PaneSlotsContext = createContext<PaneSlots>({ ScenarioEditor: () => null });
 
 export function usePaneSlots(): PaneSlots {
   return useContext(PaneSlotsContext);

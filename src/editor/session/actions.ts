@@ -293,8 +293,6 @@ const paneCommands: readonly (readonly [id: string, page: PanePage, title?: stri
   ["capacity", "utilization"],
   ["percentiles", "percentiles"],
   ["paths", "journeys", "Latency by step"],
-  ["traces", "traces"],
-  ["simulation", "traces", "Simulation details"],
   ["findings", "risks"],
   ["failures", "spofs"],
   ["availability", "availability"],

@@ -15,7 +15,6 @@ const tabs = {
       "peak-backlog": "Backlog over time",
       utilization: "Utilization by component",
       percentiles: "Latency percentiles",
-      traces: "Traces",
     },
   },
   risks: {

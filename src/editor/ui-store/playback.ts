@@ -146,7 +146,7 @@ export function playbackCommands(session: Session): Playback {
     },
     close() {
       setState(closedState);
-      // Finishing keeps the run's traces, if it has any.
+      // Finishing keeps the run for the GIF export, if it has any points.
       if (session.getState().simulation?.points.length === 0) session.stopSimulation();
       else session.controlSimulation({ type: "finish" });
     },

@@ -20,8 +20,7 @@ export const searchTerms: readonly SearchTerms[] = [
     synonyms: "latency, p99, tail latency, response time, p99 latency, end-to-end latency, how fast is it",
   },
   { label: "Show latency percentiles", synonyms: "p50, p95, percentiles, 95th percentile" },
-  { label: "Show latency by step", synonyms: "latency breakdown, critical path, waterfall" },
-  { label: "Show traces", synonyms: "traces, spans" },
+  { label: "Show latency by step", synonyms: "latency breakdown, critical path, waterfall, traces, spans" },
   {
     label: "Show utilization by component",
     synonyms: "capacity, utilization, utilisation, headroom, saturation, CPU, memory usage, over capacity",
@@ -56,12 +55,14 @@ export const searchTerms: readonly SearchTerms[] = [
   { label: "Show assumptions", synonyms: "assumptions" },
   { label: "Show default values", synonyms: "defaults" },
   { label: "Show uncertain inputs", synonyms: "sensitivity analysis, uncertainty, Monte Carlo" },
-  { label: "Simulate", synonyms: "simulate, simulating, simulation, chaos, chaos engineering, fault injection" },
+  {
+    label: "Simulate",
+    synonyms: "simulate, simulating, simulation, simulation results, chaos, chaos engineering, fault injection",
+  },
   {
     label: "Simulate at max speed",
     synonyms: "load test, load testing, stress test, benchmark, run a load test",
   },
-  { label: "Show simulation details", synonyms: "simulation results" },
   { label: "Import file", synonyms: "import, open, upload, import Mermaid" },
   {
     label: "Export to another tool",

@@ -88,9 +88,7 @@ export async function renderEditor(design: Design, { analyses = [], children }: 
       <EditorProvider editor={{ session, actions }}>
         <QuestionActions />
         <Shell
-          pane={
-            <AnalysisPane slots={{ traces: null, ScenarioEditor: ScenarioDetails }} inspector={<InspectorPane />} />
-          }
+          pane={<AnalysisPane slots={{ ScenarioEditor: ScenarioDetails }} inspector={<InspectorPane />} />}
           palette={null}
           text={null}
           tools={null}

@@ -9,7 +9,6 @@ import { useDesign, useReport, useSession, useSessionCommands } from "#src/edito
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
-import { usePaneSlots } from "../pane-slots.ts";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { BottlenecksSection } from "./bottlenecks-section.tsx";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
@@ -19,7 +18,6 @@ import { UtilizationSection } from "./utilization-section.tsx";
 
 export function PerformanceTab() {
   const session = useSessionCommands();
-  const { traces } = usePaneSlots();
   const design = useDesign();
   const report = useReport();
   const hasProblems = useSession((state) => state.analysisProblems.length > 0);
@@ -60,9 +58,6 @@ export function PerformanceTab() {
       />
       <PaneSection id="percentiles" aside={summary} isCollapsible>
         <LatencyPercentiles {...view} />
-      </PaneSection>
-      <PaneSection id="traces" aside="Simulated requests" isCollapsible>
-        {traces}
       </PaneSection>
     </TabBody>
   );

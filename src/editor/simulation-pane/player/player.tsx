@@ -223,7 +223,6 @@ function PlayerMenuEntries() {
   }
 
   const entries: readonly MenuEntry[] = [
-    ...actionEntries(["pane-traces"], actions, state),
     {
       id: "slow-motion",
       label: "Slow motion",
