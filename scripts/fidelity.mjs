@@ -1,5 +1,5 @@
 // npm run fidelity: measures each model's accuracy and the differences between the analytic model and the simulation,
-// then regenerates the app's accuracy table and public/fidelity.md.
+// then regenerates the accuracy tables and public/fidelity.md.
 import "./lib/node-version.mjs";
 import { exitWithParent } from "#src/server/startup.mjs";
 import { ensureInstalled } from "./install.mjs";
@@ -31,9 +31,9 @@ process.exitCode = await runSteps([
       checkWith("@biomejs/biome", [
         "check",
         "--write",
-        "src/analysis/metrics/accuracy/accuracy-table.json",
-        "src/analysis/metrics/accuracy/hard-cases.json",
-        "src/analysis/metrics/accuracy/solver-differences.json",
+        "tests/models/accuracy/published/accuracy-table.json",
+        "tests/models/accuracy/published/hard-cases.json",
+        "tests/models/accuracy/published/solver-differences.json",
       ]),
   },
 ]);

@@ -106,7 +106,7 @@ test("a metric shows its formula, inputs, assumptions, and sources", async ({ pa
   );
   await expect(explanation.getByRole("listitem").filter({ hasText: "default" }).first()).toContainText(/\w{10,}/);
   await expect(explanation).toContainText("Exact");
-  await expect(page.getByRole("link", { name: "Model accuracy" })).toHaveAttribute("href", "#/fidelity");
+  await expect(page.getByRole("link", { name: "Model accuracy" })).toHaveAttribute("href", "#/manual/fidelity");
 
   await loadSlider(page).press("ArrowRight");
   await expect(explanation).not.toContainText(/54% =/u);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { solverDifferences } from "#src/analysis/metrics/accuracy/solver-differences.ts";
+import { solverDifferences } from "./accuracy/published/solver-differences.ts";
 import { knownMisses } from "./two-solvers/known-misses.ts";
 
 describe("analysis vs. simulation", () => {

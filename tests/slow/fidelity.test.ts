@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { hardCaseAccuracy, modelAccuracyTable } from "#src/analysis/metrics/accuracy/model-accuracy-table.ts";
-import { solverDifferences } from "#src/analysis/metrics/accuracy/solver-differences.ts";
-import { renderModelAccuracyMarkdown } from "#src/io/model-accuracy-markdown.ts";
 import { measureAccuracy, roundErrors } from "../models/accuracy/measure-accuracy.ts";
+import { renderModelAccuracyMarkdown } from "../models/accuracy/published/model-accuracy-markdown.ts";
+import { hardCaseAccuracy, modelAccuracyTable } from "../models/accuracy/published/model-accuracy-table.ts";
+import { solverDifferences } from "../models/accuracy/published/solver-differences.ts";
 
-const tableFile = new URL("../../src/analysis/metrics/accuracy/accuracy-table.json", import.meta.url);
+const tableFile = new URL("../models/accuracy/published/accuracy-table.json", import.meta.url);
 const pageFile = new URL("../../public/fidelity.md", import.meta.url);
 const measured = measureAccuracy();
 const sections = roundErrors(measured);

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
-import { type SolverDifferences, solverDifferences } from "#src/analysis/metrics/accuracy/solver-differences.ts";
+import { type SolverDifferences, solverDifferences } from "../models/accuracy/published/solver-differences.ts";
 import { compareRandomDesign } from "../models/two-solvers/compare-solvers.ts";
 import { comparedDesigns, type IndexedDesign } from "../models/two-solvers/designs.ts";
 import { knownMisses } from "../models/two-solvers/known-misses.ts";
@@ -11,7 +11,7 @@ import { isFullSize, range, sampleOf } from "../support/sample-size.ts";
 const EVENTS = 300_000;
 const MIN_DESIGNS = 200;
 const BATCH = 25;
-const file = new URL("../../src/analysis/metrics/accuracy/solver-differences.json", import.meta.url);
+const file = new URL("../models/accuracy/published/solver-differences.json", import.meta.url);
 const hint = "run npm run fidelity";
 const isWriting = process.env.PLIMSOLL_FIDELITY === "write";
 const designs = sampleByStyle(comparedDesigns());

@@ -157,7 +157,7 @@ function ExactnessNote({ exactness }: { readonly exactness: Accuracy }) {
         {exactness.typicalErrorPercent === null
           ? null
           : ` Typical error ${formatPercent(exactness.typicalErrorPercent / 100, { digits: 2 })}.`}{" "}
-        <a href="#/fidelity" target="_blank" rel="noreferrer">
+        <a href="#/manual/fidelity" target="_blank" rel="noreferrer">
           Model accuracy
         </a>
       </span>

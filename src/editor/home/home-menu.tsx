@@ -24,7 +24,7 @@ export function HomeMenu({ file, controls, onSaveBackup }: HomeMenuProps): React
     ...themeCommands.map(({ id, label, onRun }) => ({ id, label, checked: id === themeId, onSelect: onRun })),
     { kind: "separator", id: "help" },
     { id: "manual", label: "Manual", onSelect: () => location.assign("#/manual") },
-    { id: "accuracy", label: "Model accuracy", onSelect: () => location.assign("#/fidelity") },
+    { id: "accuracy", label: "Model accuracy", onSelect: () => location.assign("#/manual/fidelity") },
     { id: "licenses", label: "Licenses", onSelect: () => location.assign("#/manual/licenses") },
   ];
   return <Menu align="end" trigger={<IconButton label="Menu" icon={<Ellipsis size={16} />} />} items={items} />;

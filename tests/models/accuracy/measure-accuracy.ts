@@ -1,10 +1,10 @@
-import type { AccuracySection } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
 import { measureBlockingWorkerAccuracy } from "./blocking-workers.ts";
 import { measureBurstAccuracy } from "./bursts.ts";
 import { measureCacheAccuracy } from "./caches.ts";
 import { measureCallAccuracy } from "./calls.ts";
 import { measureMessagingAccuracy } from "./messaging.ts";
 import { measureNetworkAccuracy } from "./networks.ts";
+import type { AccuracySection } from "./published/model-accuracy-row.ts";
 import { measureStationAccuracy } from "./stations.ts";
 
 /** Runs every comparison in the model accuracy table. */

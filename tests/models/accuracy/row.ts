@@ -1,1 +1,1 @@
-export type { AccuracyRow } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
+export type { AccuracyRow } from "./published/model-accuracy-row.ts";

@@ -1,12 +1,12 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { type AccuracyRow, formatErrorPercent } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
-import { hardCaseAccuracy } from "#src/analysis/metrics/accuracy/model-accuracy-table.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";
 import { roundErrors } from "../accuracy/measure-accuracy.ts";
+import { type AccuracyRow, formatErrorPercent } from "../accuracy/published/model-accuracy-row.ts";
+import { hardCaseAccuracy } from "../accuracy/published/model-accuracy-table.ts";
 import { summarizeErrors } from "../accuracy/summarize-errors.ts";
 import { reportOf } from "../design-reports.ts";
 import { findReportViolations } from "../report-invariants.ts";
@@ -71,10 +71,7 @@ if (isFullSize) {
     const rows = measureRows();
     if (process.env["PLIMSOLL_FIDELITY"] !== "write") expect(hardCaseAccuracy.rows).toEqual(rows);
     else
-      writeFileSync(
-        new URL("../../../src/analysis/metrics/accuracy/hard-cases.json", import.meta.url),
-        JSON.stringify(rows, null, 2),
-      );
+      writeFileSync(new URL("../accuracy/published/hard-cases.json", import.meta.url), JSON.stringify(rows, null, 2));
   });
 } else {
   test("the model accuracy page matches the hard cases that need no simulation", () => {

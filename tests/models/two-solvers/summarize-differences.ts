@@ -1,5 +1,5 @@
-import type { SolverDifferenceRow, SolverDifferences } from "#src/analysis/metrics/accuracy/solver-differences.ts";
 import type { SimulatedMetricName } from "#src/analysis/metrics/simulation/simulation-comparison.ts";
+import type { SolverDifferenceRow, SolverDifferences } from "../accuracy/published/solver-differences.ts";
 import {
   ALLOWED_PERCENT,
   ALLOWED_TYPICAL_ERRORS,

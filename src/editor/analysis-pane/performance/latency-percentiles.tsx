@@ -24,7 +24,7 @@ export function LatencyPercentiles({ design, report, journey }: JourneyViewProps
       <PaneDetails summary="Model accuracy">
         <PaneNote>
           {describeAccuracy(design, report)}{" "}
-          <a href="#/fidelity" target="_blank" rel="noreferrer">
+          <a href="#/manual/fidelity" target="_blank" rel="noreferrer">
             Validation results
           </a>
         </PaneNote>

@@ -1,11 +1,7 @@
-import { type AccuracySection, formatErrorPercent } from "#src/analysis/metrics/accuracy/model-accuracy-row.ts";
-import {
-  type SolverDifferenceRow,
-  type SolverDifferences,
-  solverDifferenceCaption,
-} from "#src/analysis/metrics/accuracy/solver-differences.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { type Column, escapeMarkdown, markdownTable } from "./markdown-text.ts";
+import { type Column, escapeMarkdown, markdownTable } from "#src/io/markdown-text.ts";
+import { type AccuracySection, formatErrorPercent } from "./model-accuracy-row.ts";
+import { type SolverDifferenceRow, type SolverDifferences, solverDifferenceCaption } from "./solver-differences.ts";
 
 /**
  * Renders the model accuracy page as Markdown: each model's error, worst case, and limitations, followed by a
@@ -72,7 +68,7 @@ function differenceLines(differences: SolverDifferences): readonly string[] {
 }
 
 /** Summarizes the comparison of analysis and simulation in one paragraph. */
-export function describeSolverAgreement(differences: SolverDifferences): string {
+function describeSolverAgreement(differences: SolverDifferences): string {
   const { designs, cases, allowedCases, allowedTypicalErrors, allowedPercent, beyond } = differences;
   const agreeing = designs - beyond.length;
   const others =
@@ -81,12 +77,7 @@ export function describeSolverAgreement(differences: SolverDifferences): string 
 }
 
 /** Describes a design for which analysis and simulation differ by more than the tolerance. */
-export function describeSolverOutlier({
-  design,
-  worstPercent,
-  where,
-  leftOut,
-}: SolverDifferences["beyond"][number]): string {
+function describeSolverOutlier({ design, worstPercent, where, leftOut }: SolverDifferences["beyond"][number]): string {
   return `${design}: ${formatErrorPercent(worstPercent)} difference in ${where}. Not modeled: ${leftOut.join("; ")}.`;
 }
 
