@@ -33,7 +33,7 @@ function search(page: Page, queries: readonly string[]): Promise<readonly (reado
   }, queries);
 }
 
-test("the command palette ranks the expected result first for standard terms and former labels", async ({ page }) => {
+test("the command palette ranks the expected result first for standard terms", async ({ page }) => {
   await openTemplate(page);
   await page.keyboard.press("Control+k");
   // The guide index and the synonyms load on demand.
@@ -61,25 +61,8 @@ test("the command palette ranks the expected result first for standard terms and
   const registered = new Set(all.map(({ id }) => id));
 
   await test.step("the synonym tables name only real actions", () => {
-    const ids = Object.keys({ ...synonymTables.formerLabels, ...synonymTables.terms });
+    const ids = Object.keys(synonymTables.terms);
     expect.soft(ids.filter((id) => !registered.has(id) && !otherModeActionIds.test(id))).toEqual([]);
-  });
-
-  await test.step("former labels", async () => {
-    const cases = Object.entries(synonymTables.formerLabels)
-      .filter(([id]) => registered.has(id))
-      .flatMap(([id, labels]) => labels.map((label) => ({ id, label })));
-    expect(cases.length).toBeGreaterThanOrEqual(100);
-    const results = await search(
-      page,
-      cases.map(({ label }) => label),
-    );
-    const misses = cases.flatMap(({ id }, index) => {
-      const rank = results[index]?.findIndex((result) => result.id === id);
-      return rank === 0 ? [] : [{ id, rank }];
-    });
-    // The metrics toggle ranks second for its old label, because the estimates page had the same one.
-    expect.soft(misses).toEqual([{ id: "figures", rank: 1 }]);
   });
 
   await test.step("Enter runs the first result", async () => {

@@ -29,7 +29,7 @@ function commandSources(nodeLabels: readonly string[] = [], isSelected = true): 
       action("Show everything", ["fit", "zoom"]),
       action("Cut the selection", [], "No component is selected."),
     ],
-    synonyms: { formerLabels: { "Auto layout": ["Arrange automatically"] }, terms: { Undo: ["history", "revert"] } },
+    synonyms: { terms: { Undo: ["history", "revert"] } },
     settings: (query) =>
       findKindsWithSetting(catalog.values(), query).map(({ kind }) => ({
         id: `setting ${kind.id}`,
@@ -134,11 +134,6 @@ describe("commandGroups", () => {
     expect(hits("history", ["History DB"]).slice(0, 2)).toEqual(["Undo", "part History DB"]);
   });
 
-  it("finds an action by the start of its former label, but not by one word of it", () => {
-    expect(first("arrange autom")).toBe("Auto layout");
-    expect(hits("automatically")).not.toContain("Auto layout");
-  });
-
   it("ranks a plain box first if a query that contains a command's label looks like a name", () => {
     expect(first("nicer auto layout")).toBe("Auto layout");
     expect(first("auto layout service")).toBe("add “auto layout service”");
@@ -161,24 +156,21 @@ describe("commandGroups", () => {
   });
 });
 
-const { formerLabels, terms } = synonymTables;
+const { terms } = synonymTables;
 const tableSources: CommandSources = {
   ...commandSources(),
   synonyms: synonymTables,
-  actions: Object.keys({ ...formerLabels, ...terms }).map((id) => ({ id, group: "edit", label: "Action", onRun })),
+  actions: Object.keys(terms).map((id) => ({ id, group: "edit", label: "Action", onRun })),
   pages: () => [],
 };
 const firstId = (query: string) => commandGroups(tableSources, query)[0]?.commands[0]?.id;
 
 describe("synonym tables", () => {
-  const misses = (table: typeof terms) =>
-    Object.entries(table).flatMap(([id, texts]) =>
+  it("ranks each synonym's own action first", () => {
+    const misses = Object.entries(terms).flatMap(([id, texts]) =>
       texts.filter((text) => firstId(text) !== id).map((text) => `${id}: ${text}`),
     );
-
-  it("ranks each synonym's own action first, except for the one label that two actions shared", () => {
-    expect(misses(terms)).toEqual([]);
-    expect(misses(formerLabels)).toEqual(["figures: Numbers"]);
+    expect(misses).toEqual([]);
   });
 
   it("doesn't displace any component type or product name", () => {

@@ -136,7 +136,7 @@ export function findKindsWithSetting(kinds: Iterable<ComponentKind>, text: strin
   });
 }
 
-let tables: SynonymTables = { formerLabels: {}, terms: {} };
+let tables: SynonymTables = { terms: {} };
 
 /** Never rejects. If the download fails, the search uses only labels and keywords. */
 async function loadSynonyms(): Promise<SynonymTables> {

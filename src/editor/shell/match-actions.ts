@@ -11,13 +11,12 @@ import {
 
 /** Synonyms for the command palette's search, keyed by action ID. */
 export interface SynonymTables {
-  readonly formerLabels: Readonly<Record<string, readonly string[]>>;
   readonly terms: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The actions that match a query, from the strongest kind of match to the weakest. The lists can overlap. */
 interface ActionMatches {
-  /** The query is the action's label or a former label. */
+  /** The query is the action's label. */
   readonly exact: readonly PaletteCommand[];
   /** The query is a standard term for the action, or an inflection of its label. */
   readonly term: readonly PaletteCommand[];
@@ -32,7 +31,6 @@ interface ActionMatches {
 interface IndexedAction {
   readonly action: PaletteCommand;
   readonly label: SearchPhrase;
-  readonly formerLabels: readonly SearchPhrase[];
   readonly terms: readonly SearchPhrase[];
   readonly keywords: readonly SearchPhrase[];
 }
@@ -51,15 +49,11 @@ export function matchActions(actions: readonly PaletteCommand[], tables: Synonym
   // order".
   const isOneWord = query.words.length === 1;
   return {
-    exact: matching(
-      ({ label }) => isLiteral(label),
-      ({ formerLabels }) => formerLabels.some(isLiteral),
-    ),
+    exact: matching(({ label }) => isLiteral(label)),
     term: matching(
       ({ terms }) => terms.some(isLiteral),
       ({ label }) => isSame(label),
       ({ terms }) => terms.some(isSame),
-      ({ formerLabels }) => formerLabels.some(({ literal }) => literal === `show${query.literal}`),
     ),
     word: matching(
       ({ label }) => containsPhrase(label, query),
@@ -69,7 +63,6 @@ export function matchActions(actions: readonly PaletteCommand[], tables: Synonym
     partial: matching(
       ({ terms }) => terms.some((term) => term.words.length === query.words.length && coversQuery([term], query)),
       ({ terms }) => terms.some((term) => (isOneWord ? startsWithQuery(term) : coversQuery([term], query))),
-      ({ formerLabels }) => text.includes(" ") && formerLabels.some(startsWithQuery),
       ({ label, terms, keywords }) => coversQuery([label, ...(isOneWord ? [] : terms), ...keywords], query),
     ),
     mention: entries
@@ -80,11 +73,10 @@ export function matchActions(actions: readonly PaletteCommand[], tables: Synonym
   };
 }
 
-function indexAction(action: PaletteCommand, { formerLabels, terms }: SynonymTables): IndexedAction {
+function indexAction(action: PaletteCommand, { terms }: SynonymTables): IndexedAction {
   return {
     action,
     label: cachedSearchPhrase(action.label),
-    formerLabels: (formerLabels[action.id] ?? []).map(cachedSearchPhrase),
     terms: (terms[action.id] ?? []).map(cachedSearchPhrase),
     keywords: (action.keywords ?? []).map(cachedSearchPhrase),
   };
