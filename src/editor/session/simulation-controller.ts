@@ -53,11 +53,6 @@ export function matchesWhatIf({ whatIf }: SimulationRun, { whatIfEffects }: Sess
   return sameJson(whatIf, whatIfEffects);
 }
 
-/** Returns true if the run simulated the current design, load, and what-if. */
-export function isCurrentRun(run: SimulationRun, state: SessionState): boolean {
-  return run.revision === state.modelRevision && run.config.load === state.load && matchesWhatIf(run, state);
-}
-
 /** Returns true if a run ended before its planned end. While the player is open, only the memory limit causes that. */
 export function hasEndedEarly({ report, config }: SimulationRun): boolean {
   return report !== null && report.seconds < config.seconds - 1e-6;

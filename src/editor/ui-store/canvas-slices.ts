@@ -63,9 +63,6 @@ export function useOutline(nodeIds: readonly string[] | undefined): void {
   }, [session, nodeIds]);
 }
 
-/** Short labels by node ID, shown under the names of components whose metrics are hidden. */
-export const nodeNotesSlice = defineNullableSlice<ReadonlyMap<string, string>>();
-
 export interface Presentation {
   readonly slideIndex: number;
   /** IDs of the items on the slide, or null for all items. */

@@ -23,8 +23,6 @@ interface CardHeaderProps extends Size {
   readonly isSource?: boolean | undefined;
   readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
-  /** Replaces the subtitle, and also shows on small cards. */
-  readonly note?: string | undefined;
   readonly editing: NodeTextField | null;
 }
 
@@ -37,16 +35,14 @@ const fontOf = ({ fontSize, lineHeight }: FittedText): CSSProperties => ({ fontS
 
 /** The tile, name, description, and size. The tooltip has whatever they omit. */
 export const CardHeader = memo(function CardHeader(props: CardHeaderProps): ReactElement {
-  const { node, caption, zones, level, note, editing } = props;
+  const { node, caption, zones, editing } = props;
   const keepsIcon = useContext(KeepsIconsContext);
   const name = recordName(node);
   // An empty description needs a line while it's edited.
   const description = node.description ?? (editing === "description" ? "" : undefined);
   const cardStyle = node.collapsed ? undefined : node.cardStyle;
   const content = layoutCard({ ...props, name, description, cardStyle }, props, { ...props, keepsIcon });
-  const { name: layout, tile, text, data } = content;
-  const hasNote = note !== undefined && level !== "least" && level !== "tiny";
-  const [visibleCaption, lastLine] = hasNote ? [note, ""] : [content.caption, content.lastLine];
+  const { name: layout, tile, text, data, caption: visibleCaption, lastLine } = content;
   const isShortened = layout.isShrunk || visibleCaption !== caption;
   const tilePosition = tile ? ({ "--tile-x": `${tile.x}px`, "--tile-y": `${tile.y}px` } as CSSProperties) : undefined;
   const column: CSSProperties = { marginLeft: text.x, textAlign: content.isStacked ? "center" : "left" };

@@ -14,7 +14,7 @@ import { otherStoresSlice } from "#src/editor/shared/data-model/selected-entity.
 import { useIsDimmed, useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useIsExpanded } from "#src/editor/shared/shard-view.ts";
-import { blastRadiusSlice, nodeNotesSlice, outlinesSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { blastRadiusSlice, outlinesSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -54,7 +54,6 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
   const hasMetrics = showsMetrics && !isShape(node);
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) ?? false);
   const isPeer = useSession((state) => isPeerOfSelection(state, id));
-  const note = useUi(nodeNotesSlice, (notes) => notes?.get(id));
   const worstSeverity = useWorstSeverity(id);
   const severity = hasMetrics ? worstSeverity : null;
   const isExpanded = useIsExpanded(id);
@@ -111,7 +110,6 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
       size={isExpanded || editing ? textLevelOf(size) : size}
       isExpanded={isExpanded}
       severity={severity}
-      note={note}
       hasNumbers={hasAllNumbers || live !== undefined || Boolean(impact)}
       isOnPath={hasReport && journeyRole === "on-path"}
       isMarked={selected || isTarget || isOutlined || journeyRole === "on-path"}
@@ -148,8 +146,6 @@ interface CardProps extends Size {
   readonly size: ScreenSize;
   readonly isExpanded: boolean;
   readonly severity: Risk["severity"] | null;
-  /** Replaces the caption of a sketch. */
-  readonly note: string | undefined;
   readonly hasNumbers: boolean;
   readonly isOnPath: boolean;
   /** True if the border shows a selection, a target, or a journey. */
@@ -164,7 +160,7 @@ interface CardProps extends Size {
  * it gets its other elements as children.
  */
 function Card(props: CardProps): ReactElement {
-  const { sources, size, isExpanded, severity, note, hasNumbers, isOnPath, editing, className, children } = props;
+  const { sources, size, isExpanded, severity, hasNumbers, isOnPath, editing, className, children } = props;
   const { node, kind } = sources;
   const card = useCard(sources);
   const isSketch = isSketched(sources);
@@ -206,7 +202,6 @@ function Card(props: CardProps): ReactElement {
             isSource={card.isSource}
             level={size}
             isSketch={isSketch}
-            note={isSketch ? note : undefined}
             editing={editing}
             width={props.width}
             height={props.height}

@@ -32,10 +32,6 @@ export class InteractiveRun {
     return this.engine.timeMs;
   }
 
-  get inFlight(): number {
-    return this.engine.inFlight;
-  }
-
   get isAtEnd(): boolean {
     return this.engine.timeMs >= this.endMs;
   }
