@@ -22,8 +22,7 @@ import { cleanInput } from "#src/io/clean-input.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
 import { findLoneNames, planEdit } from "#src/io/plan-edit.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
-import type { ParseWarning } from "#src/io/text-syntax/parsed-text.ts";
-import { formatTextError } from "#src/io/text-syntax/plan-text.ts";
+import { errorWarning, type ParseWarning } from "#src/io/text-syntax/parsed-text.ts";
 import { addProposalBlocks, openForEditing } from "#src/io/text-syntax/proposals/apply-block.ts";
 import { findProposalBlocks, withoutProposalBlocks } from "#src/io/text-syntax/proposals/find-blocks.ts";
 import { DesignError, throwInvalidValue } from "./design-error.ts";
@@ -51,7 +50,7 @@ export function editDesign(stored: Design, given: EditOptions): Edited {
 
 function applyBlocks({ design, notes }: Edited, text: string): Edited {
   const added = addProposalBlocks(design, findProposalBlocks(text));
-  if (!added.ok) return rejectLine(text, { at: added.problem.at, text: formatTextError(added.problem) });
+  if (!added.ok) return rejectLine(text, errorWarning(added.problem.at, added.problem));
   const { warnings } = added.value;
   for (const warning of warnings) if (!warning.isNote && !warning.isKept) rejectLine(text, warning);
   return { design: added.value.design, notes: [...notes, ...warnings.map((warning) => warning.text)] };
@@ -61,8 +60,9 @@ function rejectText(message: string, expected = 'text syntax, such as "api x8"')
   return throwInvalidValue("text", message, expected);
 }
 
-function rejectLine(source: string, { at, text, quickFix }: ParseWarning): never {
-  const [message, expected = quickFix?.replacement] = text.split(" Expected ");
+function rejectLine(source: string, { at, text, error, quickFix }: ParseWarning): never {
+  const message = error?.message ?? text;
+  const expected = error === undefined ? quickFix?.replacement : `${error.expected}.`;
   return rejectText(`Line ${source.slice(0, at.from).split("\n").length}: ${message}`, expected);
 }
 

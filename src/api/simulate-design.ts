@@ -20,6 +20,8 @@ import type { SimulateOptions } from "./types.ts";
  */
 const SLICE_EVENTS = 100_000;
 
+export const runSizeFlags = "--seconds, --replications, or --load";
+
 /** Simulates a design. Yields to the event loop between slices so that an abort signal takes effect promptly. */
 export async function simulateDesign(
   design: Design,
@@ -41,7 +43,7 @@ export async function simulateDesign(
       throwInvalidValue(
         "$",
         `simulating ${replications} runs of ${seconds} s would take about ${formatMillions(expectedEvents)} events`,
-        `at most ${formatMillions(maxSimulationEvents)} (reduce --seconds, --replications, or --load)`,
+        `at most ${formatMillions(maxSimulationEvents)} (reduce ${runSizeFlags})`,
       );
     }
     onProgress?.(done, events);
@@ -66,7 +68,7 @@ function advance(run: SimulationRun): boolean {
     return throwInvalidValue(
       "$",
       `the simulation would keep more than ${formatMillions(MAX_VISITS)} calls in progress or queued`,
-      "fewer users, or lower --seconds, --replications, or --load (what-if computes a spike or failure of any length)",
+      `fewer users, or lower ${runSizeFlags} (what-if computes a spike or failure of any length)`,
     );
   }
 }

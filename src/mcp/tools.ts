@@ -1,7 +1,7 @@
 import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { DesignError } from "#src/api/design-error.ts";
 import { originOf, selectProposal } from "#src/api/select-proposal.ts";
-import { simulateDesign } from "#src/api/simulate-design.ts";
+import { runSizeFlags, simulateDesign } from "#src/api/simulate-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { calibrateWithResults } from "./calibrate-tool.ts";
 import { compareWithEarlier } from "./compare-tool.ts";
@@ -52,7 +52,7 @@ async function simulate(design: Design, args: ToolArguments, { reportProgress }:
   } catch (error) {
     if (!(error instanceof DesignError)) throw error;
     // The advice for a run that's too long names the CLI's flags.
-    throw new Error(error.message.replace("--seconds, --replications, or --load", '"seconds" or "load"'));
+    throw new Error(error.message.replace(runSizeFlags, '"seconds" or "load"'));
   }
 }
 

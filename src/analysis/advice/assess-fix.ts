@@ -60,7 +60,7 @@ function assessBenefit(risk: Risk, change: ReportChange): FixAssessment {
   const metric = impactMetricOf(risk);
   const measured = metric === undefined ? null : improvementOf(metric, risk, change);
   if (metric !== undefined && measured === null)
-    return { outcome: "rejected", explanation: `It doesn't improve ${metric.name}.` };
+    return { outcome: "rejected", explanation: `It doesn't improve ${metric.hasArticle ? "the " : ""}${metric.name}.` };
   const remaining = remainingRisks(risk, change);
   if (remaining.length === 0)
     return change.after.risks.some((other) => findingKey(other) === findingKey(risk))

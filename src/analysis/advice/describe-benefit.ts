@@ -10,7 +10,6 @@ import {
 } from "#src/analysis/metrics/text/format-verdict.ts";
 import { headlineJourneys } from "#src/analysis/metrics/worst-journey.ts";
 import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
-import { impactMetricOf } from "#src/analysis/risks/impact-metrics.ts";
 import { comparedRows, listMetricChanges, type MetricChange } from "#src/analysis/risks/metric-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
@@ -71,7 +70,7 @@ function sloChange(design: Design, { before, after }: ReportChange): string | nu
 
 function capacityChange(design: Design, risks: readonly Risk[], { before, after }: ReportChange): string | null {
   const [risk] = risks;
-  const isAboutLoad = risk !== undefined && impactMetricOf(risk)?.name === "utilization";
+  const isAboutLoad = risk?.metric === "utilization";
   if (!isAboutLoad && !before.verdict.overloaded && before.verdict.collapse === undefined) return null;
   const [from, to] = [maxThroughputOf(before), maxThroughputOf(after)];
   if (from !== null && to !== null && from > 0 && to > from * minFactor) {
@@ -108,12 +107,12 @@ function downtimeChange(design: Design, { before, after }: ReportChange): string
 /** Describes the risk's own metric, or else recovery time or p99 latency. */
 function riskChange(design: Design, [risk]: readonly Risk[], change: ReportChange): string | null {
   if (risk === undefined) return null;
-  const isNoticeable = ({ name, isBetter }: MetricChange): boolean =>
-    isBetter && (name === "Time to recover" || (impactMetricOf(risk) !== undefined && name !== "Max throughput"));
+  const isNoticeable = ({ type, isBetter }: MetricChange): boolean =>
+    isBetter && (type === "recovery" || (risk.metric !== undefined && type !== "max-throughput"));
   const metric = listMetricChanges(design, risk, change).find(isNoticeable);
   // "None" isn't a value to improve to, so name the risk instead.
-  if (metric !== undefined && metric.after !== "none")
-    return `${metric.name.replace(", ", " of ")} improves from ${metric.before} to ${metric.after}`;
+  if (metric !== undefined && metric.type !== "retry-storm-ended")
+    return `${metric.subject} improves from ${metric.before} to ${metric.after}`;
   // Some risks, such as a poison message, don't show in any steady-state metric.
   return risk.severity === "low" ? null : describeRisk(risk);
 }

@@ -15,6 +15,8 @@ export interface LeadFix extends FixPrice {
   readonly shortTitle?: string;
   /** The solved result, without a final period: "60% utilization for API". */
   readonly outcome: string;
+  /** Set if the fix relieves one component, so that `outcome` gives its utilization. */
+  readonly isRelief?: true;
   /** Sentences about the other changes that it includes, and the problems that it leaves. Can be empty. */
   readonly note: string;
   /** Sentences about its drawbacks and assumptions. Can be empty. */

@@ -13,7 +13,7 @@ import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { VariantBudget } from "#src/analysis/what-if/variant.ts";
 import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { actionSubject, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
@@ -53,8 +53,7 @@ export function corrections(state: SolvedState, shown: AnalysisReport, budget: V
   const mayHelp = (risk: Risk): boolean => {
     if (shown.verdict.overloaded && risk.waitsForReview) return false;
     if (risk.budget === "money") return missed.has("budget");
-    if (impactMetricOf(risk)?.name === "downtime")
-      return needsRedundancy && dependencies.has(ownerId(risk.nodes[0] ?? ""));
+    if (risk.metric === "downtime") return needsRedundancy && dependencies.has(ownerId(risk.nodes[0] ?? ""));
     return !risk.waitsForReview || impactMetricOf(risk) !== undefined;
   };
   const needsCapacity = shown.verdict.overloaded || shown.verdict.collapse !== undefined || missed.has("latency");
@@ -115,8 +114,8 @@ function scaleOutProposal(
     equalMembers(design, catalog, id).filter((member) => sameJson(nodeSettings[member], nodeSettings[id])),
   );
   const counts = groups.map((ids, index) => {
-    const count = formatInstanceSettings(nodeSettings[ids[0] ?? ""] ?? {});
-    return `${index === 0 ? count : count.replace(" instances", "")} of ${nameEach(design, ids)}`;
+    const count = formatInstanceSettings(nodeSettings[ids[0] ?? ""] ?? {}, index > 0);
+    return `${count} of ${nameEach(design, ids)}`;
   });
   const added = changes.reduce((sum, { from, to }) => sum + to - from, 0);
   const names = namesBySet(design, Object.keys(nodeSettings));
@@ -153,19 +152,25 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
       ...newEdges,
     ]);
     const callees = namesOf(calls.map(({ target }) => target).filter((id) => design.nodes.has(id)));
-    const named = action ? unique(group.map((fix) => fix.title.slice(action.length + 1))) : nodes;
+    const named = action ? unique(group.map(actionSubject)) : nodes;
     const subjects = formatNameList(named.length > 0 ? named : callees, 2);
     const isNamed = [...nodes, ...callees, ...namesOf(calls.map(({ source }) => source))].some((name) =>
       title.includes(name),
     );
-    const link = nodes.length > 0 ? "for" : title.endsWith(" calls") ? "to" : "for calls to";
+    const link = nodes.length > 0 ? "for" : isTitledByCalls(risk, edit) ? "to" : "for calls to";
     return {
       title: action ? `${action} ${subjects}` : isNamed || subjects === "" ? title : `${title} ${link} ${subjects}`,
-      topic: topicOf(edit, impactMetricOf(risk)?.name),
+      topic: topicOf(edit, risk.metric),
       edits,
       risks: group.map((fix) => fix.risk),
     };
   });
+}
+
+/** A retry budget or several timeouts are titled by their calls: "Add timeouts to 3 calls". */
+function isTitledByCalls({ edges }: Risk, { edgeSettings = {} }: DesignEdit): boolean {
+  const setsBudget = Object.values(edgeSettings).some((settings) => "retryBudget" in settings);
+  return setsBudget || edges.filter((id) => edgeSettings[id]?.["timeoutMs"] !== undefined).length > 1;
 }
 
 export function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {

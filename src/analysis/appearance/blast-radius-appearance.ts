@@ -3,7 +3,7 @@ import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { type CardAppearance, downAppearance, noMetrics, withCaption, withUtilization } from "./card-appearance.ts";
 
-export const isMarkedDown = (mark: AnswerMark | undefined): boolean => mark?.label === "Down";
+export const isMarkedDown = (mark: AnswerMark | undefined): boolean => mark?.state === "down";
 
 const roleStates = { cause: "over", affected: "near", changed: "ok" } as const;
 const roleIcons = { cause: "Overloaded", affected: "Degraded", changed: "Changed" } as const;
@@ -14,12 +14,11 @@ export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): C
   const { role, label, scaledTo, ratePerSecond } = mark;
   if (ratePerSecond !== undefined) return withCaption(card, formatRateOf(ratePerSecond));
   // A blocked component only waits, so its utilization would point to the wrong fix.
-  const utilization = label === "Blocked" ? null : mark.utilization;
+  const utilization = mark.state === "blocked" ? null : mark.utilization;
   const sized = scaledTo === undefined ? card : withCaption(card, `Scales to ${formatCount(scaledTo)}`);
   const empty = { ...sized, ...noMetrics, isBottleneck: false };
   const shown = mark.isFlow && utilization ? Math.min(1, utilization) : utilization;
-  const loaded =
-    shown === null ? empty : withUtilization(empty, shown, utilizationState(shown), mark.isFlow ? "busy" : "util");
+  const loaded = shown === null ? empty : withUtilization(empty, shown, utilizationState(shown), mark.isFlow);
   if (role === null) return { ...loaded, state: "ok" };
   const state = roleStates[role];
   // If the tag has the utilization, the card shows only its bar.

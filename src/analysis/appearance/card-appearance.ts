@@ -24,6 +24,9 @@ export interface CardMetric {
   /** For screen readers, if `label` might be truncated. */
   readonly fullLabel?: string;
   readonly state?: LoadState;
+  readonly isUtilization?: boolean;
+  /** Set if the value is that of a hot shard. */
+  readonly isHot?: boolean;
 }
 
 /** The contents of a card, shared by the canvas, exports, reports, and thumbnails. Absent fields are null. */
@@ -143,8 +146,12 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, loadStateOf(metrics));
   const shards = reportFacts?.shards;
   if (shards === undefined || loaded.status === null || !/^[\d,]+ shards/.test(card.caption)) return loaded;
-  const prefix = hasHotShard(shards) ? "Hot:" : "Max";
-  return { ...loaded, status: { ...loaded.status, prefix }, shardBars: shardBars(shards) };
+  const isHot = hasHotShard(shards);
+  return {
+    ...loaded,
+    status: { ...loaded.status, prefix: isHot ? "Hot:" : "Max", isHot },
+    shardBars: shardBars(shards),
+  };
 }
 
 /** A label has no machines of its own, so it shows only its traffic. */
@@ -180,11 +187,11 @@ export function withUtilization(
   card: CardAppearance,
   utilization: number,
   state: LoadState,
-  label: "util" | "busy" = "util",
+  isFlow = false,
 ): CardAppearance {
   // Smaller values would take too much space.
   const value = utilization > 0 && utilization < 0.001 ? "<0.1%" : formatUtilization(utilization);
-  const status = { value, label, state };
+  const status = { value, label: isFlow ? "busy" : "util", state, isUtilization: !isFlow };
   return { ...card, state, status, bar: utilizationBar(utilization, state), shardBars: null };
 }
 

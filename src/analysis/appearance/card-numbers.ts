@@ -53,7 +53,7 @@ export function fitRow(
   const shortRate = rate && { value: rate.value + rate.label.replace(/^\w+/, ""), label: "" };
   if (status === null || (hasMetricText(level) && fits(shortRate))) return [shortRate, status];
   const isNarrow = cardWidth < 7.4 * fontSize;
-  if (status.label === "util" || status.label === "")
+  if (status.isUtilization || status.label === "")
     return [isNarrow ? null : shortRate, { ...status, prefix: "", label: "" }];
   return status.state === undefined ? [shortRate, null] : [null, status];
 }

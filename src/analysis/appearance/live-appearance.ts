@@ -54,7 +54,7 @@ export function liveAppearance(
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(roundToDigits(errorRate, 2)), label: "errors", state: "over" } };
   if (busy === null || card.isLabel) return { ...base, status: card.bar === null ? card.status : null };
-  const loaded = withUtilization(base, busy, state, "busy");
+  const loaded = withUtilization(base, busy, state, true);
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };
   return { ...loaded, status, shardBars: liveShardBars(shards, live) };

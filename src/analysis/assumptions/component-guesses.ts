@@ -83,19 +83,24 @@ function neighbors(design: Design, { id }: DesignNode, end: "source" | "target")
   return callsAt(design, end, id).map((edge) => nodeName(design, end === "source" ? edge.target : edge.source));
 }
 
+function guessedBecause(clause: string, cause = clause): Pick<Guess, "reason" | "cause"> {
+  return { reason: `Guessed because ${clause}.`, cause };
+}
+
 function typeGuess(design: Design, node: DesignNode, kind: ComponentKind): Guess {
   const subject = nodeName(design, node.id);
   const [caller] = neighbors(design, node, "target");
+  const unmatched = `name ${subject} matches no component type`;
   const because =
     kind.role === "source"
-      ? `${subject} has a request rate`
+      ? guessedBecause(`${subject} has a request rate`)
       : caller === undefined
-        ? `the name ${subject} matches no component type`
+        ? guessedBecause(`the ${unmatched}`, `The ${unmatched}`)
         : kind.id === "worker"
-          ? `${subject} gets its work from ${caller}`
+          ? guessedBecause(`${subject} gets its work from ${caller}`)
           : kind.role === "external"
-            ? `${caller} calls ${subject}, which is named as an API and calls nothing`
-            : `${subject} serves requests from ${caller}`;
+            ? guessedBecause(`${caller} calls ${subject}, which is named as an API and calls nothing`)
+            : guessedBecause(`${subject} serves requests from ${caller}`);
   return {
     type: "type",
     record: node.id,
@@ -104,7 +109,7 @@ function typeGuess(design: Design, node: DesignNode, kind: ComponentKind): Guess
     label: inSentence(kind.title),
     values: { kind: kind.id },
     rules: ["position"],
-    reason: `Guessed because ${because}.`,
+    ...because,
     effect: `Uses the ${inSentence(kind.title)} defaults`,
     alternatives: typeAlternatives(kind.id, namedKind(node)),
   };
@@ -120,7 +125,7 @@ export function typeAlternatives(kind: string, likeliest?: string | null): reado
     .map((id) => ({ label: inSentence(catalog.get(id)?.title ?? id), values: { kind: id } }));
 }
 
-type GuessText = Pick<Guess, "question" | "label" | "reason" | "effect" | "alternatives">;
+type GuessText = Pick<Guess, "question" | "label" | "reason" | "cause" | "effect" | "alternatives">;
 
 /** Cached because validating settings is slow and the guess list is rebuilt for every report. */
 const productTexts = new WeakMap<DesignNode, GuessText>();
@@ -201,7 +206,7 @@ function topologyText(name: string, { settings }: DesignNode, values: Settings):
     return {
       question: `Are the ${count} instances of ${name} a replica set or shards?`,
       label: `replica set of ${count}`,
-      reason: `Guessed because ${name} has an instance count and no shards.`,
+      ...guessedBecause(`${name} has an instance count and no shards`),
       effect: "One primary serves all requests, and the others can replace it",
       alternatives: [{ label: `${count} shards`, values: { shards: count, standbys: 0 } }],
     };
@@ -210,7 +215,7 @@ function topologyText(name: string, { settings }: DesignNode, values: Settings):
     return {
       question: `Does ${name} fail over to its replica automatically?`,
       label: "automatic failover",
-      reason: `Guessed because ${name} has a replica, which a failover manager can promote.`,
+      ...guessedBecause(`${name} has a replica, which a failover manager can promote`),
       effect: "Writes recover without an operator",
       // The same delay that's assumed for an operator on Amazon RDS.
       alternatives: [{ label: "manual, after 15 min", values: { manualPromotionMinutes: 15 } }],
@@ -280,7 +285,7 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
     return {
       question: `Which instances serve the reads of ${name}?`,
       label: "reads from replicas",
-      reason: `Guessed because ${name} has a read replica.`,
+      ...guessedBecause(`${name} has a read replica`),
       effect: "The primary serves only writes",
       alternatives: [{ label: "reads from primary", values: { readFrom: "primary" } }],
     };
@@ -289,7 +294,7 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
     return {
       question: `Does ${name} serve reads?`,
       label: "failover only",
-      reason: `Guessed because ${name} is named as a standby.`,
+      ...guessedBecause(`${name} is named as a standby`),
       effect: "Serves no reads until a failover",
       alternatives: [{ label: "serves reads", values: { failoverOnly: false } }],
     };

@@ -36,6 +36,8 @@ export interface Guess extends GuessKey, Alternative {
   readonly question: string;
   readonly rules: readonly string[];
   readonly reason: string;
+  /** The reason as a standalone clause, for a list whose heading says that its rows are guesses. */
+  readonly cause?: string;
   readonly effect: string;
   readonly alternatives: readonly Alternative[];
 }

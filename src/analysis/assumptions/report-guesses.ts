@@ -7,13 +7,13 @@ import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
 import { findVerdictChanges } from "./try-guesses.ts";
 
 /** An entry of `guesses` in the JSON output. */
-interface GuessReport extends Omit<Guess, "question" | "alternatives"> {
+interface GuessReport extends Omit<Guess, "question" | "cause" | "alternatives"> {
   readonly alternatives: readonly string[];
   readonly changesVerdict: boolean | null;
 }
 
 export function reportGuesses(design: Design, report: AnalysisReport, changes: VerdictChanges): readonly GuessReport[] {
-  return listGuesses(design, report, changes).map(({ question: _, alternatives, ...guess }) => ({
+  return listGuesses(design, report, changes).map(({ question: _question, cause: _cause, alternatives, ...guess }) => ({
     ...guess,
     alternatives: alternatives.map(({ label }) => label),
     changesVerdict: isTraitGuess(guess.type) ? false : (changes[guessId(guess)] ?? null),

@@ -55,13 +55,21 @@ export function describeChanges(compared: VersionPair): readonly ChangeLine[] {
   return toChangeLines(findChanges(compared));
 }
 
+/** Like `describeChanges`, without the changes in position. */
+export function describeEdits(compared: VersionPair): readonly ChangeLine[] {
+  return toChangeLines(findEdits(compared));
+}
+
 function findChanges(compared: VersionPair): readonly DesignChange[] {
+  return [...findEdits(compared), ...findMoves(compared)];
+}
+
+function findEdits(compared: VersionPair): readonly DesignChange[] {
   return [
     ...findNodeChanges(compared),
     ...findConnectionChanges(compared),
     ...findJourneyChanges(compared),
     ...findMetadataChanges(compared),
-    ...findMoves(compared),
   ];
 }
 

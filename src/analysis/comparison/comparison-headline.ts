@@ -134,7 +134,7 @@ function describeResults(
   const throughput = findById(metrics, "carries");
   if (isChanged(throughput)) {
     const verb = throughput.verdict === "better" ? "raises" : "lowers";
-    const limit = throughput.after.text === "unlimited" ? "no limit" : formatMaxThroughput(report);
+    const limit = throughput.after.value === Number.POSITIVE_INFINITY ? "no limit" : formatMaxThroughput(report);
     return { summary: `${subject} ${verb} max throughput to ${limit}${cost}`, detail: earlierLimit };
   }
   const effect = describeOtherEffect(before, after);

@@ -19,7 +19,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { describeChanges } from "./compare-designs.ts";
+import { describeEdits } from "./compare-designs.ts";
 
 /** A design and its full report, including findings, under a what-if scenario. */
 export interface EvaluatedState {
@@ -241,17 +241,15 @@ function findCauses(before: EvaluatedState, after: EvaluatedState, catalog: Cata
     design: { ...state.design, name, annotations, scenarios, entities, endpoints, proposals },
   });
   const compared = { before: withSameMetadata(before), after: withSameMetadata(after), catalog };
-  const changes = before.design === after.design ? [] : describeChanges(compared);
+  // Canvas positions don't affect findings.
+  const changes = before.design === after.design ? [] : describeEdits(compared);
   return [
     ...later.filter(notIn(earlier)),
     ...earlier.filter(notIn(later)).map(({ text, at }) => ({ text: `What-if removed: ${text}`, at })),
-    ...changes
-      // Canvas positions don't affect findings.
-      .filter(({ text }) => !text.endsWith(" moved"))
-      .map(({ changeType, text, elementIds }) => ({
-        text: changeType === "changed" ? text : `${changeType === "new" ? "Added" : "Removed"}: ${text}`,
-        at: elementIds.length === 0 ? null : elementIds,
-      })),
+    ...changes.map(({ changeType, text, elementIds }) => ({
+      text: changeType === "changed" ? text : `${changeType === "new" ? "Added" : "Removed"}: ${text}`,
+      at: elementIds.length === 0 ? null : elementIds,
+    })),
   ];
 }
 

@@ -181,7 +181,7 @@ function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHea
   }
   const percentile = slo.percentile === 99 ? "" : `p${formatNumber(slo.percentile, { digits: 6 })} `;
   const detail = `, ${percentile}SLO ${formatSloValues(slo).target}`;
-  return { ...tile, status: slo.met ? "met" : "missed", detail, description };
+  return { ...tile, status: slo.met ? "met" : "missed", meetsSlo: slo.met, detail, description };
 }
 
 /** Marks a simulated latency with its confidence interval, and one that needs a simulation as an estimate. */
@@ -240,6 +240,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
     return {
       ...tile,
       status: slo.met ? "met" : "missed",
+      meetsSlo: slo.met,
       ...named(`${slo.met ? "Meets" : "Misses"} the ${target} SLO`, `SLO ${target}`),
       description: `${capitalize(formatSlo(design, slo))}.`,
     };

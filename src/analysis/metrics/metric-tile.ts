@@ -18,10 +18,14 @@ export interface MetricTile {
   readonly likely?: string;
   /** `likely` for views with more space: "30% chance of overload, otherwise likely 0.8 to 1.4 s". */
   readonly likelyInFull?: string;
+  /** `likelyInFull` under a heading that already says "likely". */
+  readonly range?: string;
   /** The ends of the likely range, as multiples of the value. For availability, 2 means half the failures. */
   readonly spread?: readonly number[];
   /** "info" means that there's no target to compare the value with. */
   readonly status: "met" | "near" | "missed" | "info";
+  /** Set if the SLO is met, even if a problem elsewhere turns `status` into "info". */
+  readonly meetsSlo?: boolean;
   /** The start of the status line. It contains a user's name for something, so it may need truncating. */
   readonly subject?: string;
   /** The status line, or the rest of it after `subject`. */

@@ -1,4 +1,4 @@
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { actionSubject, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 
@@ -9,8 +9,7 @@ export function combineFixes(fixes: readonly Fix[]): Fix | undefined {
   const nodeSettings = Object.fromEntries(settings);
   if (fixes.length < 2 || !changesOnlySettings || Object.keys(nodeSettings).length < settings.length) return undefined;
   const titles = [...groupBy(fixes, ({ action, title }) => action ?? title)].map(([action, alike]) => {
-    const names = alike.map(({ title }) => title.slice(action.length + 1));
-    return `${action} ${formatNameList(unique(names), 4)}`.trim();
+    return `${action} ${formatNameList(unique(alike.map(actionSubject)), 4)}`.trim();
   });
   const clauses = titles.map((title, index) => (index === 0 ? title : title.charAt(0).toLowerCase() + title.slice(1)));
   return { title: clauses.join("; "), edit: { nodeSettings } };

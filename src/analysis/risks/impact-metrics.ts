@@ -15,6 +15,8 @@ import { onTimeRatioOf } from "./exceeded-limit.ts";
 
 export interface ImpactMetric {
   readonly name: string;
+  /** Set if a sentence needs "the" before the name. */
+  readonly hasArticle?: true;
   readonly isHigherBetter?: true;
   readonly format: (value: number) => string;
   /** Values by component, connection, or journey ID. Infinity means unbounded. */
@@ -42,19 +44,22 @@ const utilization: ImpactMetric = {
 };
 
 const rejectionRate: ImpactMetric = {
-  name: "the rejection rate",
+  name: "rejection rate",
+  hasArticle: true,
   format: formatPercent,
   read: (report, risk) => componentsOf(report, risk).map((node) => [node.id, rejectedFractionOf(node)]),
 };
 
 const failedRequests: ImpactMetric = {
-  name: "the error rate",
+  name: "error rate",
+  hasArticle: true,
   format: formatPercent,
   read: ({ journeys }) => journeys.map((journey) => [journey.id, 1 - onTimeRatioOf(journey)]),
 };
 
 const retryStormOnset: ImpactMetric = {
-  name: "the load at which a retry storm can start",
+  name: "load at which a retry storm can start",
+  hasArticle: true,
   isHigherBetter: true,
   format: (load) => (load === unbounded ? "none" : formatMultiple(load)),
   read: (report, risk) =>
@@ -77,7 +82,8 @@ const poolUtilization: ImpactMetric = {
 };
 
 const dataLoss: ImpactMetric = {
-  name: "the data loss window",
+  name: "data loss window",
+  hasArticle: true,
   format: (ms) => (ms === unbounded ? "unbounded" : formatDurationMs(ms)),
   read: ({ data }, risk) =>
     data.stores.flatMap(({ node, allLost }) =>
@@ -86,7 +92,8 @@ const dataLoss: ImpactMetric = {
 };
 
 const diskLifetime: ImpactMetric = {
-  name: "the time until the disk is 80% full",
+  name: "time until the disk is 80% full",
+  hasArticle: true,
   isHigherBetter: true,
   format: (days) => (days === unbounded ? "never" : formatDays(days)),
   read: ({ data }, risk) =>

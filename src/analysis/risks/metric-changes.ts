@@ -32,6 +32,10 @@ import { openRisks } from "./open-risks.ts";
 /** A metric that an edit changes, with its formatted values before and after. */
 export interface MetricChange {
   readonly name: string;
+  /** `name` for use in a sentence: "p99 latency of Checkout". */
+  readonly subject: string;
+  /** Set for the metrics that callers single out. */
+  readonly type?: "recovery" | "max-throughput" | "retry-storm-ended" | undefined;
   readonly before: string;
   readonly after: string;
   readonly isBetter: boolean;
@@ -39,6 +43,9 @@ export interface MetricChange {
 
 interface Metric {
   readonly name: string;
+  /** Defaults to `name`. */
+  readonly subject?: string;
+  readonly type?: MetricChange["type"];
   /** Null means unbounded. */
   readonly format: (value: number | null) => string;
   readonly isHigherBetter?: boolean;
@@ -78,9 +85,12 @@ const journeyMetrics: readonly JourneyMetric[] = [
 
 const maxThroughput: Metric = {
   name: "Max throughput",
+  type: "max-throughput",
   format: (rate) => (rate === null ? "Unlimited" : formatMaxRateOf(rate, { digits: 3 })),
   isHigherBetter: true,
 };
+
+const recoveryTime: Metric = { name: "Time to recover", type: "recovery", format: formatDurationMs };
 
 /** Lists the metrics that a fix changes visibly, starting with the one that the risk is about. */
 export function listMetricChanges(design: Design, risk: Risk, change: ReportChange): readonly MetricChange[] {
@@ -101,7 +111,7 @@ export function listMetricChanges(design: Design, risk: Risk, change: ReportChan
   const costs = [totals.before, totals.after];
   return [
     ...ownMetricChange(risk, change),
-    ...compareReports({ name: "Time to recover", format: formatDurationMs }, (report) => recoveryMsOf(report, risk)),
+    ...compareReports(recoveryTime, (report) => recoveryMsOf(report, risk)),
     ...(reports.some(failsBelowLimit) ? [] : compareReports(maxThroughput, maxThroughputOf, rates)),
     ...journeyMetrics.flatMap((metric) => journeyChanges(design, metric, change)),
     ...compareReports({ name: "Monthly cost", format: formatMoney }, ({ cost }) => cost.monthlyTotal, costs),
@@ -125,19 +135,21 @@ export function recoveryMsOf({ data }: AnalysisReport, { at: [id] }: Risk): numb
 }
 
 /** Other rows already show these. */
-const commonMetricNames: ReadonlySet<string> = new Set(["downtime", "the error rate", "mean latency", "cost"]);
+const commonMetrics: ReadonlySet<Risk["metric"]> = new Set(["downtime", "errors", "latency", "cost"]);
 
 function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly SizedChange[] {
   const metric = impactMetricOf(risk);
-  if (metric === undefined || commonMetricNames.has(metric.name)) return [];
+  if (metric === undefined || commonMetrics.has(risk.metric)) return [];
   const isHigherBetter = metric.isHigherBetter === true;
   const worstIn = (report: AnalysisReport): number | null => {
     const values = metric.read(report, risk).map(([, value]) => value);
     return values.length === 0 ? null : isHigherBetter ? Math.min(...values) : Math.max(...values);
   };
-  const name = capitalize(metric.name.replace(/^the /, ""));
+  const name = capitalize(metric.name);
+  const endsStorm = risk.metric === "retry-storm-onset" && worstIn(after) === Number.POSITIVE_INFINITY;
+  const type = endsStorm ? "retry-storm-ended" : undefined;
   const format = (value: number | null): string => metric.format(value ?? Number.POSITIVE_INFINITY);
-  return compare({ name, format, isHigherBetter }, worstIn(before), worstIn(after));
+  return compare({ name, type, format, isHigherBetter }, worstIn(before), worstIn(after));
 }
 
 /** If so, the p99 latency misleads, because it covers only the requests that succeed. */
@@ -169,10 +181,10 @@ function journeyChanges(
       const endsOverload = isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
       const [from, to] = [endsOverload ? null : metric.read(journey), metric.read(next)];
       if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
-      const name = rows.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
+      const parts = rows.length === 1 ? [metric.name] : [metric.name, journeyName(design, journey.id)];
       const texts = isLatency ? formatLatencyChange(from, to, journey.targets) : undefined;
       return compare(
-        { ...metric, name },
+        { ...metric, name: parts.join(", "), subject: parts.join(" of ") },
         from,
         to,
         texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),
@@ -199,10 +211,10 @@ function compare(
   after: number | null,
   texts: readonly string[] = [],
 ): readonly SizedChange[] {
-  const { name, format, isHigherBetter = false } = metric;
+  const { name, subject = name, type, format, isHigherBetter = false } = metric;
   if (format(before) === format(after)) return [];
   const formatted = { before: texts[0] ?? format(before), after: texts[1] ?? format(after) };
   const [from, to] = [before ?? Number.POSITIVE_INFINITY, after ?? Number.POSITIVE_INFINITY];
   const size = Math.abs(Math.log((to + 1e-9) / (from + 1e-9)));
-  return [{ name, ...formatted, isBetter: to > from === isHigherBetter, size }];
+  return [{ name, subject, type, ...formatted, isBetter: to > from === isHigherBetter, size }];
 }

@@ -5,21 +5,25 @@ import { formatDurationMs, formatMultiple, formatNumber, formatPercent } from "#
 
 /** Describes a scenario effect without its timing, such as "Link cache is down." */
 export function describeEffect(design: Design, effect: ScenarioEffect): string {
+  return formatEffect(design, effect, { is: " is", are: " are" });
+}
+
+function formatEffect(design: Design, effect: ScenarioEffect, { is, are }: Record<"is" | "are", string>): string {
   const { type, target = "", amount } = effect;
   const isEdge = design.edges.has(target);
   const name = isEdge ? edgeName(design, target) : nodeName(design, target);
   switch (type) {
     case "down":
-      if (amount === undefined) return `${name} is down`;
+      if (amount === undefined) return `${name}${is} down`;
       return amount === 1
-        ? `1 instance of ${name} is down`
-        : `${formatNumber(amount, { digits: 6 })} instances of ${name} are down`;
+        ? `1 instance of ${name}${is} down`
+        : `${formatNumber(amount, { digits: 6 })} instances of ${name}${are} down`;
     case "slow":
-      return `${name} is ${formatMultiple(amount ?? defaultEffectAmounts.slow)} slower`;
+      return `${name}${is} ${formatMultiple(amount ?? defaultEffectAmounts.slow)} slower`;
     case "errors":
       return `${formatPercent(amount ?? defaultEffectAmounts.errors)} of requests to ${name} fail`;
     case "cold":
-      return `${name} is flushed`;
+      return `${name}${is} flushed`;
     case "release":
       return `${name} is redeployed, ${amount === undefined ? "25%" : formatNumber(amount, { digits: 6 })} at a time`;
     case "scale":
@@ -27,15 +31,13 @@ export function describeEffect(design: Design, effect: ScenarioEffect): string {
     case "traffic":
       return `Load ${formatMultiple(amount ?? defaultEffectAmounts.traffic)}${effect.journey ? ` on ${journeyName(design, effect.journey)}` : ""}`;
     case "partition":
-      return isEdge ? `${name} is disconnected` : `${name} is unreachable`;
+      return isEdge ? `${name}${is} disconnected` : `${name}${is} unreachable`;
   }
 }
 
 /** Returns a short label for a chart marker, such as "Link cache down." */
 export function formatEffectLabel(design: Design, effect: ScenarioEffect): string {
-  return describeEffect(design, effect)
-    .replace(/ (?:is|are) (down|flushed|unreachable|disconnected)$/, " $1")
-    .replace(/ is (.* slower)$/, " $1");
+  return formatEffect(design, effect, { is: "", are: "" });
 }
 
 /** Formats an effect's timing, such as "at 20 s, for 15 s." */

@@ -14,12 +14,14 @@ export function followFile(session: Session, options: SyncOptions): void {
   const ui = uiStore(session);
   const { signal } = options;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let fileName = "";
 
   async function sync(): Promise<void> {
     const { designId, saveState } = session.getState();
     // Another tab can renew the token.
     const link = findActiveLink(designId);
     if (link === undefined || saveState.state === "read-only") return ui.set(fileStatusSlice, null);
+    fileName = link.name;
     try {
       const synced = await syncFile(session, link, options);
       if (synced === session.getStored()) ui.set(fileStatusSlice, { label: `Saved to ${link.name}` });
@@ -39,7 +41,7 @@ export function followFile(session: Session, options: SyncOptions): void {
   void session.flush().then(poll);
   const unsubscribe = session.onChange(() => {
     const status = ui.get(fileStatusSlice);
-    if (status && !status.problem) ui.set(fileStatusSlice, { label: status.label.replace(/^Saved/, "Saving") });
+    if (status && !status.problem) ui.set(fileStatusSlice, { label: `Saving to ${fileName}` });
   });
   signal.addEventListener("abort", () => {
     unsubscribe();

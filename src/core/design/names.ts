@@ -27,6 +27,11 @@ export function formatReplicaSetName(databaseName: string): string {
   return `${databaseName} replicas`;
 }
 
+/** Returns the verb that agrees with a node's name. A replica set's name is plural. */
+export function isOrAre(id: string): string {
+  return isDerivedId(id) ? "are" : "is";
+}
+
 /** Returns a journey's name, or its ID if it has no name. A row is named after its service: "Cart: writes". */
 export function journeyName(design: Pick<Design, "journeys" | "nodes">, id: string): string {
   const { journeyId, serviceId } = parseRowId(id);

@@ -54,6 +54,8 @@ export interface AnswerMark {
   readonly role: "cause" | "affected" | "changed" | null;
   /** For example, "48% busy", "79% fail", or "Down". */
   readonly label: string;
+  /** Set if the component is down, or only waits for a dependency. */
+  readonly state?: "down" | "blocked" | undefined;
   readonly utilization: number | null;
   /** Set if `utilization` counts only the traffic that reaches the component, as in a spike or a failure. */
   readonly isFlow?: true;

@@ -9,3 +9,6 @@ const loadErrorMessage =
 export function isLoadError(error: unknown): boolean {
   return error instanceof Error && loadErrorMessage.test(error.message);
 }
+
+/** The reason for a worker failure that the browser reports without a message. */
+export const workerStopped = "the worker stopped";

@@ -1,7 +1,7 @@
 import type { Problem } from "#src/core/design/document.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
-import { isLoadError } from "#src/core/util/load-error.ts";
+import { isLoadError, workerStopped } from "#src/core/util/load-error.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 
 /** Pasted text has this path, as standard input does on the command line. */
@@ -22,9 +22,12 @@ export function describeProblem({ message, line }: Problem, path?: string): stri
   return joinNonEmpty([where, message], ": ");
 }
 
+/** The browser's message if a worker's import fails. */
+const missingWindowError = /window is not defined/;
+
 export function describeWorkerFailure(reason: string): string {
   // A worker reports a failed download of its own script without a message.
-  return isLoadError(new Error(reason)) || /^the worker stopped$|window is not defined/.test(reason)
+  return isLoadError(new Error(reason)) || reason === workerStopped || missingWindowError.test(reason)
     ? "The importer didn't load. Check your connection, reload the page, and try again."
     : `The import stopped unexpectedly: ${reason}`;
 }

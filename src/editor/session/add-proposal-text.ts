@@ -2,8 +2,7 @@ import { findProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { succeed } from "#src/core/util/result.ts";
-import type { ProposalBlock, TextRange } from "#src/io/text-syntax/parsed-text.ts";
-import { formatTextError } from "#src/io/text-syntax/plan-text.ts";
+import { formatTextError, type ProposalBlock, type TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import { addProposalBlocks } from "#src/io/text-syntax/proposals/apply-block.ts";
 import type { Session } from "./session.ts";
 

@@ -26,7 +26,7 @@ import { proposalState } from "./proposal-state.ts";
 import { pruneWhatIfEffects } from "./prune-what-if-effects.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import { recentTextEdits } from "./recent-text-edits.ts";
-import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
+import type { ChangeListener, NoticeAction, NoticeTopic, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController } from "./simulation-controller.ts";
 import { historyState } from "./undo-history.ts";
@@ -140,9 +140,9 @@ export function createSession(options: SessionOptions): Session {
     notify,
   });
 
-  function notify(tone: "info" | "problem", text: string, action?: NoticeAction): void {
+  function notify(tone: "info" | "problem", text: string, action?: NoticeAction, topic?: NoticeTopic): void {
     noticeCount += 1;
-    setState({ notice: { serial: noticeCount, tone, text, ...(action && { action }) } });
+    setState({ notice: { serial: noticeCount, tone, text, ...(action && { action }), ...(topic && { topic }) } });
   }
 
   function unlessRedacted<Argument>(show: (argument: Argument) => void): (argument: Argument) => void {

@@ -286,7 +286,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     if (first === undefined) return;
     const more =
       others.length === 0 ? "" : ` ${formatQuantity(others.length, "other guess", "other guesses")} changed too.`;
-    notify("info", first + more, undoAction);
+    notify("info", first + more, undoAction, "guess-changed");
   }
 
   /**

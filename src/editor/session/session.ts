@@ -189,8 +189,12 @@ export interface SessionState extends BackgroundAnalysisStates {
     readonly tone: "info" | "problem";
     readonly text: string;
     readonly action?: NoticeAction;
+    readonly topic?: NoticeTopic;
   } | null;
 }
+
+/** Marks a notice that follows an edit that worked. */
+export type NoticeTopic = "route-set" | "guess-changed";
 
 export interface Session {
   readonly store: StoreApi<SessionState>;
@@ -306,7 +310,7 @@ export interface Session {
   saveBeforeUnload(): void;
   /** Saves the design even if it's unchanged. Call this if the browser might have lost its storage. */
   forceSave(): void;
-  notify(tone: "info" | "problem", text: string, action?: NoticeAction): void;
+  notify(tone: "info" | "problem", text: string, action?: NoticeAction, topic?: NoticeTopic): void;
   /** Takes the writer lock from another tab. */
   takeOver(): Promise<void>;
   close(): Promise<void>;

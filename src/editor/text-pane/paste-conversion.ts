@@ -8,7 +8,7 @@ import { cleanInput } from "#src/io/clean-input.ts";
 import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
 import { fence } from "#src/io/text-syntax/parse-pasted-text.ts";
-import { formatTextError } from "#src/io/text-syntax/plan-text.ts";
+import { formatTextError } from "#src/io/text-syntax/parsed-text.ts";
 import { classifyPaste } from "./classify-paste.ts";
 
 /** Converts or imports pasted text that isn't text syntax, and refuses text that's too long. */

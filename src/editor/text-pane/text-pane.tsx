@@ -71,7 +71,7 @@ function Footer({ view, state }: Pick<ViewUpdate, "view" | "state">): ReactEleme
       </span>
       {problem?.quickFix && !state.readOnly && (
         <button type="button" onMouseDown={keepFocus} onClick={() => applyQuickFix(view)}>
-          {problem.quickFix.label.replace(/^(.+)\?$/, "Use $1")}
+          {problem.quickFix.suggestion ? `Use ${problem.quickFix.suggestion}` : problem.quickFix.label}
         </button>
       )}
       {state.field(textViewField).hints.length > 0 && (

@@ -6,7 +6,7 @@ import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { capitalize, inSentence } from "#src/core/util/format.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent, SourceLocation } from "./imported-graph.ts";
@@ -34,9 +34,7 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
     const index = rows.choose({
       id: `${type}:${record}`,
       title: titleOf(guess),
-      reason: guess.reason
-        .replace(/^Guessed because |\.$/g, "")
-        .replace(/^(?:the|a|each|few|data from|journey names) /, capitalize),
+      reason: guess.cause ?? guess.reason,
       options: [label, ...alternatives.map((alternative) => alternative.label)],
       at,
     });

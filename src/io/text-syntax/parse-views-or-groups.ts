@@ -8,7 +8,7 @@ import { Draft } from "./design-draft.ts";
 import { findHoldings } from "./find-holdings.ts";
 import { NodeNameIndex, nameKeyOf } from "./node-name-index.ts";
 import { parseStatements } from "./parse-statements.ts";
-import type { ParsedText, ParsedView, ParseWarning, ViewMember } from "./parsed-text.ts";
+import { type ParsedText, type ParsedView, type ParseWarning, suggestionFix, type ViewMember } from "./parsed-text.ts";
 import { planNodes } from "./plan-nodes.ts";
 import { findMember } from "./plan-views.ts";
 
@@ -75,5 +75,5 @@ function noteTypo({ at, name }: ViewMember, names: ReadonlySet<string>): readonl
   const similar = findClosestMatch(name, names);
   if (!similar) return [];
   const text = `“${name}” is a new component, so this block is a group, not a view. Did you mean “${similar}”?`;
-  return [{ at, text, isNote: true, quickFix: { label: `${similar}?`, at, replacement: similar } }];
+  return [{ at, text, isNote: true, quickFix: suggestionFix(similar, at) }];
 }

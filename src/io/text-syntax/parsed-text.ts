@@ -24,8 +24,10 @@ export interface ParseWarning {
   readonly doubtedName?: string;
   /** The key of the name that the ignored words would have as a component. */
   readonly skippedName?: string;
+  /** The parts of `text`, if it says what the syntax expects. */
+  readonly error?: ErrorText;
   /** A quick fix that replaces the text in a range. */
-  readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
+  readonly quickFix?: QuickFix;
 }
 
 export type Warn = (warning: ParseWarning) => void;
@@ -327,4 +329,26 @@ export interface ParsedText {
   readonly addSequence?: (draft: Draft, ids: readonly string[], warn: Warn) => readonly Journey[];
   readonly notes: readonly ParsedNote[];
   readonly warnings: readonly ParseWarning[];
+}
+
+interface QuickFix {
+  readonly label: string;
+  /** The name that a misspelled one most likely means. */
+  readonly suggestion?: string;
+  readonly at: TextRange;
+  readonly replacement: string;
+}
+
+export function suggestionFix(suggestion: string, at: TextRange, replacement = suggestion): QuickFix {
+  return { label: `${suggestion}?`, suggestion, at, replacement };
+}
+
+type ErrorText = Readonly<Record<"message" | "expected", string>>;
+
+export function formatTextError({ message, expected }: ErrorText): string {
+  return `${message} Expected ${expected}.`;
+}
+
+export function errorWarning(at: TextRange, { message, expected }: ErrorText): ParseWarning {
+  return { at, text: formatTextError({ message, expected }), error: { message, expected } };
 }

@@ -23,7 +23,7 @@ import { kindByFacts, kindByMachine } from "./facts/fact-meanings.ts";
 import { deploymentWord, findIgnoredQualifier } from "./facts/split-name.ts";
 import { namesModel, namesProduct, rulesOutProduct, suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedNode, Warn } from "./parsed-text.ts";
+import { type ParsedNode, suggestionFix, type Warn } from "./parsed-text.ts";
 import { findInRemark, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { withoutGuessedSettings } from "./plan-settings.ts";
 
@@ -126,7 +126,7 @@ function resolveName(component: ParsedNode, warn: Warn): ResolvedName {
   const absorbed = namesModel(name, typeText.text) ? undefined : findInRemark(typeText.text, name);
   if (absorbed !== undefined && presetId === null) warn(warnAboutAbsorbed(absorbed, typeText.at.from, "name"));
   else if (suggestion !== null) {
-    const remedy = { label: `${suggestion}?`, at: typeText.at, replacement: suggestion };
+    const remedy = suggestionFix(suggestion, typeText.at);
     warn({
       at: typeText.at,
       text: `Unknown ${presetId === null ? "component type" : "preset"} “${typeText.text}”.`,

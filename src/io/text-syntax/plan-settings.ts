@@ -6,7 +6,7 @@ import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesse
 import { recordName } from "#src/core/design/names.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { interpretFacts, replicationFactorKeys, type TypedSettings } from "./facts/fact-meanings.ts";
-import type { Amounts, ParsedNode, Warn } from "./parsed-text.ts";
+import { type Amounts, errorWarning, type ParsedNode, type Warn } from "./parsed-text.ts";
 
 function firstSetting(kind: string, ...keys: readonly string[]): string | undefined {
   const known = kindDirectory.numericSettings(kind);
@@ -145,7 +145,7 @@ export function withAmounts(
   for (const { at, values } of typed) {
     const error = areValid ? undefined : validate(values);
     if (error === undefined) Object.assign(added, values);
-    else warn({ at, text: `${error.message} Expected ${error.expected}.` });
+    else warn(errorWarning(at, error));
   }
   const range = rangeForCount({ ...resized.settings, ...added }, added);
   if (range !== null) {

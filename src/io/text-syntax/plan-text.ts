@@ -20,7 +20,14 @@ import { planVolumes } from "./facts/plan-volumes.ts";
 import { planServiceRates } from "./facts/service-rates.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedText, ParseWarning, TextError, TextRange, Warn } from "./parsed-text.ts";
+import {
+  errorWarning,
+  type ParsedText,
+  type ParseWarning,
+  type TextError,
+  type TextRange,
+  type Warn,
+} from "./parsed-text.ts";
 import { withoutSettledDoubts } from "./phrases/absorbed-facts.ts";
 import { type PlannedLink, planConnections } from "./plan-connections.ts";
 import { JourneyPlanner } from "./plan-journeys.ts";
@@ -155,7 +162,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     links,
     ties: nameIndex.ties.filter((tied) => tied.every((id) => design.nodes.has(id))),
     error,
-    warnings: error === null ? warnings : [{ at: error.at, text: formatTextError(error) }, ...warnings],
+    warnings: error === null ? warnings : [errorWarning(error.at, error), ...warnings],
   };
 }
 
@@ -171,12 +178,8 @@ function refuse(error: TextError): TextPlan {
     links: [],
     ties: [],
     error,
-    warnings: [{ at: error.at, text: formatTextError(error) }],
+    warnings: [errorWarning(error.at, error)],
   };
-}
-
-export function formatTextError({ message, expected }: TextError): string {
-  return `${message} Expected ${expected}.`;
 }
 
 /** Warns if a rate is set on a component that has callers, because the rate adds to their traffic. */

@@ -28,7 +28,7 @@ import { count, duration } from "./estimate-text.ts";
 import { type RowImpact, withRowImpact } from "./row-impact.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { timedLead } from "./timed-lead.ts";
-import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
+import { manuallyPromoted, overloadedBy, type TargetLabel, timedMarks, usualLimitsOf } from "./timed-marks.ts";
 import { failedCountOf, failedShareOf, timedRows } from "./timed-rows.ts";
 import { rememberAnswer } from "./worsened-answers.ts";
 
@@ -99,7 +99,9 @@ function list(title: string, texts: readonly string[]): readonly AnswerList[] {
   return texts.length === 0 ? [] : [{ title, items: texts.map((text) => ({ text })) }];
 }
 
-function targetLabels(design: Design, effects: readonly ScenarioEffect[]): ReadonlyMap<string, string> {
+function targetLabels(design: Design, effects: readonly ScenarioEffect[]): ReadonlyMap<string, TargetLabel> {
+  const outage = (amount?: number): TargetLabel =>
+    amount ? { label: `${amount} down` } : { label: "Down", state: "down" };
   const labels = { slow: "Slow", errors: "Errors", cold: "Flushed", partition: "Unreachable", release: "Deploying" };
   return new Map(
     effects.flatMap(({ type, target, amount }) =>
@@ -107,7 +109,7 @@ function targetLabels(design: Design, effects: readonly ScenarioEffect[]): Reado
         ? []
         : [...withoutShapes(design).nodes.values()]
             .filter((node) => isTargetedBy(design, node, target))
-            .map(({ id }) => [id, type !== "down" ? labels[type] : amount ? `${amount} down` : "Down"] as const),
+            .map(({ id }) => [id, type === "down" ? outage(amount) : { label: labels[type] }] as const),
     ),
   );
 }

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { journeyPeakRate } from "#src/analysis/compile/peak-rates.ts";
 import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
-import { describeScalingPlan, describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
+import { describeStep, describeStop, formatPlanResult } from "#src/analysis/planning/scaling/describe-step.ts";
 import type { PlanMetrics, ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isOverloaded, isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
@@ -20,7 +20,7 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
   const stop = describeStop(plan);
   const isOverBudget = texts.some(({ overBudget }) => overBudget !== null);
   const missesSlo = steps.some(({ change }) => change.type === "review-slo");
-  const [summary = ""] = describeScalingPlan(plan).split(/\.(?: |$)/);
+  const summary = formatPlanResult(plan);
   const limit = plan.stop && "node" in plan.stop.bottleneck ? plan.stop.bottleneck.node : null;
   const design = steps.at(-1)?.design;
   const warning = missesSlo ? "but still misses an SLO." : isOverBudget ? "which exceeds the budget." : "";

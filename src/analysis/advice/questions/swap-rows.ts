@@ -147,10 +147,13 @@ export function swapMarks({ changed, before, after }: SolvedSwap, to: string): r
     if (next === undefined || (next.demandUtilization === 0 && !changed.includes(id))) return [];
     const [state, utilization] = [loadStateOf(next), next.demandUtilization];
     const isWorse = state !== "ok" && (old === undefined || ![state, "over"].includes(loadStateOf(old)));
-    const label = next.blockedBy === undefined ? `${formatUtilization(utilization)} util` : "Blocked";
-    if (isWorse && state === "over") return [{ node: id, role: "cause", label, utilization }];
+    const load: Pick<AnswerMark, "label" | "state"> =
+      next.blockedBy === undefined
+        ? { label: `${formatUtilization(utilization)} util` }
+        : { label: "Blocked", state: "blocked" };
+    if (isWorse && state === "over") return [{ node: id, role: "cause", ...load, utilization }];
     if (changed.includes(id)) return [{ node: id, role: "changed", label: to, utilization }];
-    return [{ node: id, role: isWorse ? "affected" : null, label, utilization }];
+    return [{ node: id, role: isWorse ? "affected" : null, ...load, utilization }];
   });
 }
 

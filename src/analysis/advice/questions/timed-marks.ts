@@ -62,8 +62,10 @@ function flowUtilization({ network }: TimedResult, { id, limitBasis }: NodeLoad)
   return Math.max(0, ...pools.map((pool) => loadOf(network, pool)), ...limits.map(({ queue }) => queue.load));
 }
 
+export type TargetLabel = Pick<AnswerMark, "label" | "state">;
+
 /** @param targets a label for each component that an effect changes without taking it down */
-export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, string>): readonly AnswerMark[] {
+export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, TargetLabel>): readonly AnswerMark[] {
   const { settled, normalNetwork, brokerPeaks, log, fleets } = result;
   const { resolved, state } = settled.compiled;
   const causes = new Set(reachedOverloads(result).map(ownerId));
@@ -87,8 +89,16 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     const utilization = Math.min(flowUtilization(result, row), Math.max(1, demand));
     const size = fleet !== undefined && fleet.atEnd > fleet.from && { scaledTo: fleet.atEnd };
     const isLate = fleet !== undefined && late.includes(fleet) && row.state !== "blocked";
-    const mark = (role: AnswerMark["role"], label: string): AnswerMark[] => [
-      { node: id, role, label, utilization: state.down.has(id) ? null : utilization, isFlow: true, ...size },
+    const mark = (role: AnswerMark["role"], label: string, status?: AnswerMark["state"]): AnswerMark[] => [
+      {
+        node: id,
+        role,
+        label,
+        state: status,
+        utilization: state.down.has(id) ? null : utilization,
+        isFlow: true,
+        ...size,
+      },
     ];
     const limit = limitBasis !== undefined && isVendorLimit(node) ? "of quota" : null;
     // A consumer slows down to its dependency's limit, so only demand shows how much capacity a cause lacks.
@@ -96,11 +106,11 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     const usage = `${formatUtilization(shown)} ${limit ?? (saturates(shown) ? "of capacity" : "busy")}`;
     const [target, backlog, loss] = [targets.get(id), brokerPeaks.get(id), state.zoneLosses?.get(id)];
     if (result.failovers.has(id)) return mark("cause", "Fails over");
-    if (state.down.has(id)) return mark("cause", "Down");
+    if (state.down.has(id)) return mark("cause", "Down", "down");
     if (causes.has(id) || (isLate && saturates(demand))) return mark("cause", usage);
-    if (target !== undefined) return mark("cause", target);
+    if (target !== undefined) return mark("cause", target.label, target.state);
     if (backlog !== undefined) return mark("affected", `${count(Math.round(backlog))} backlog`);
-    if (row.state === "blocked") return mark("affected", "Blocked");
+    if (row.state === "blocked") return mark("affected", "Blocked", "blocked");
     if (next.has(id)) return mark("affected", "Next limit");
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");
     // A router is marked only for errors of its own, such as timeouts.

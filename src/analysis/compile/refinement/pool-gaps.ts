@@ -1,6 +1,6 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import { sessionFailures } from "#src/core/engine/queueing/session-failures.ts";
-import { layeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";
+import { layeredAccuracy, twoMomentLayeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";
 import { throttledAccuracy } from "#src/core/engine/solve/throttled-station.ts";
 import { nameOf } from "../resolve/display-names.ts";
 import type { GapCheck, ModelGap } from "./model-gap.ts";
@@ -34,7 +34,8 @@ export const poolGaps: GapCheck = ({ compiled: { resolved, model, stationsOfEdge
 export const nestedPoolGaps: GapCheck = ({ compiled: { resolved, stationsOfEdge }, solution }) =>
   [...stationsOfEdge].flatMap(([index, { pool }]): ModelGap | [] => {
     const [pooler, result] = [resolved.edges[index]?.source, solution.stations[pool ?? -1]];
-    if (pooler?.expectations.pooling === undefined || result?.accuracy.model !== layeredAccuracy.model) return [];
+    if (pooler?.expectations.pooling === undefined || result === undefined) return [];
+    if (result.accuracy !== layeredAccuracy && result.accuracy !== twoMomentLayeredAccuracy) return [];
     const waitMs = result.meanWaitMs ?? 0;
     const reason = `calls queue at ${nameOf(pooler)} while they occupy their own pools`;
     return { reason, node: pooler.index, error: waitMs / (waitMs + result.meanServiceMs) || 0 };
@@ -47,7 +48,7 @@ export const quotaGaps: GapCheck = ({ compiled: { resolved, model, stationOfNode
     const result = solution.stations[station];
     if (node.serving?.cpuQuota === undefined || result === undefined || result.arrivalsPerSecond === 0) return [];
     const isSlowed = model.stations[station]?.cpuQuota === undefined && model.journeys.some(({ closed }) => closed);
-    if (!isSlowed && !result.accuracy.model.startsWith(throttledAccuracy.model)) return [];
+    if (!isSlowed && !result.formula.isThrottled) return [];
     const error = isSlowed ? 1 : (throttledAccuracy.typicalErrorPercent ?? 0) / 100;
     const isBackgroundDelay = !solution.journeys.some(({ breakdown }) =>
       breakdown.some((row) => row.node === node.index),

@@ -197,8 +197,8 @@ export function groupedTrafficGaps({ compiled: { model }, prepared, solution }: 
 /** With several servers, the delay's percentiles are fitted to two moments. That fails if service times vary widely. */
 export function variableServiceGaps(context: GapContext): readonly ModelGap[] {
   return busyStations(context, MIN_WAIT_ERROR).flatMap(({ index, node, name, share, result }) => {
-    const { accuracy, sojournDistribution: latency, servedWaitDistribution: wait, meanServiceMs } = result;
-    const isFitted = accuracy.model.startsWith("M/G/c") && context.prepared.stations[index]?.hasShape === false;
+    const { formula, sojournDistribution: latency, servedWaitDistribution: wait, meanServiceMs } = result;
+    const isFitted = formula.isFitted && context.prepared.stations[index]?.hasShape === false;
     if (!isFitted || latency === null || wait === null) return [];
     const variability = Math.sqrt(Math.max(0, latency.varianceMs2 - wait.varianceMs2)) / meanServiceMs;
     const error = share * Math.min(1, (variability - 1) / 6);

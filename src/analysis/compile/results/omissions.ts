@@ -5,7 +5,6 @@ import type { Omission } from "#src/core/results/omission.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 
-const NOTE_PREFIX = "The analysis reached its work limit and skipped ";
 const MAX_NAMES = 3;
 
 const labels: Readonly<Record<Omission["what"], string>> = {
@@ -24,7 +23,8 @@ export function withOmissions<Report extends Pick<AnalysisReport, "omitted" | "w
 ): Report {
   if (added.length === 0) return report;
   const omitted = [...keyBy([...(report.omitted ?? []), ...added], (omission) => JSON.stringify(omission)).values()];
-  const others = report.warnings.filter((warning) => !warning.startsWith(NOTE_PREFIX));
+  const replaced = report.omitted && formatOmissions(design, report.omitted);
+  const others = report.warnings.filter((warning) => warning !== replaced);
   return { ...report, omitted, warnings: [formatOmissions(design, omitted), ...others] };
 }
 
@@ -40,5 +40,5 @@ export function formatOmissions(design: Design, omitted: readonly Omission[]): s
     const more = names.length > MAX_NAMES ? `, and ${formatCount(names.length - MAX_NAMES)} more` : "";
     return `${label} (${names.slice(0, MAX_NAMES).join(", ")}${more})`;
   });
-  return `${NOTE_PREFIX}${items.join("; ")}. For full results, remove call loops or split the design.`;
+  return `The analysis reached its work limit and skipped ${items.join("; ")}. For full results, remove call loops or split the design.`;
 }

@@ -28,9 +28,9 @@ export function describeGuessedRoutes(design: Design, { verdict }: Pick<Analysis
 export function markGuessedRoutes(design: Design, tiles: MetricTiles): MetricTiles {
   const marked = { ...tiles };
   for (const key of ["latency", "availability"] as const) {
-    const { metric, status, subject, detail, description = "" } = tiles[key];
+    const { metric, status, subject, meetsSlo, description = "" } = tiles[key];
     // An overload elsewhere in the design also removes the check mark, but the tile still names the SLO.
-    const isMet = status === "met" || (status === "info" && /SLO \d|^Meets/.test(detail));
+    const isMet = status === "met" || (status === "info" && meetsSlo === true);
     if (metric?.of !== "journey" || (status === "info" && !isMet) || !isRouteGuessed(design, metric.id)) continue;
     marked[key] = {
       ...tiles[key],

@@ -46,8 +46,12 @@ import { saturatingResource } from "./resource-text.ts";
 
 /** Returns the measured quantity: "p99 latency", "availability", or "monthly cost". */
 export function sloMetric(slo: SloResult): string {
-  if (slo.type === "latency") return `p${formatNumber(slo.percentile, { digits: 15 })} latency`;
+  if (slo.type === "latency") return `${formatSloPercentile(slo)} latency`;
   return slo.type === "availability" ? "availability" : "monthly cost";
+}
+
+export function formatSloPercentile({ percentile }: { readonly percentile: number }): string {
+  return `p${formatNumber(percentile, { digits: 15 })}`;
 }
 
 /** Whether a latency SLO is missed only because failed requests count as too slow. */

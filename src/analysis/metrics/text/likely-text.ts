@@ -97,10 +97,10 @@ function formatChance(chance: number): string | null {
 }
 
 /** Examples: "likely 0.8 to 1.4 s", "30% chance of overload, otherwise likely 0.8 to 1.4 s". */
-export function formatLikely(rangeText: string | null, overloadChance = 0): string | null {
+export function formatLikely(rangeText: string | null, overloadChance = 0, prefix = "likely "): string | null {
   const chance = formatChance(overloadChance);
-  if (chance === null) return rangeText && `likely ${rangeText}`;
-  return `${chance} chance of overload${rangeText === null ? "" : `, otherwise likely ${rangeText}`}`;
+  if (chance === null) return rangeText && `${prefix}${rangeText}`;
+  return `${chance} chance of overload${rangeText === null ? "" : `, otherwise ${prefix}${rangeText}`}`;
 }
 
 type Spread = Readonly<{ metric: LikelyMetric; range: LikelyRange | null; overloadChance: number }>;
@@ -129,8 +129,8 @@ export function formatResultRange(slo: SloResult, likely: LikelyRanges): string 
 }
 
 /** Like `formatResultRange`, with the chance of overload. */
-export function formatSloRange(slo: SloResult, likely: LikelyRanges): string | null {
-  return formatLikely(formatResultRange(slo, likely), spreadOf(slo, likely).overloadChance);
+export function formatSloRange(slo: SloResult, likely: LikelyRanges, prefix?: string): string | null {
+  return formatLikely(formatResultRange(slo, likely), spreadOf(slo, likely).overloadChance, prefix);
 }
 
 /** Estimates the chance of meeting a target inside a range from its position on a log scale. */
@@ -232,7 +232,7 @@ function withRange(
   const likely = joinNonEmpty([short && `likely ${short}`, chance && `${chance} chance of overload`], "; ");
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
-  const ranged = { ...tile, likely, likelyInFull, description };
+  const ranged = { ...tile, likely, likelyInFull, range: formatLikely(text, overloadChance, "") ?? "", description };
   if (range === null || text === null || value === null) return ranged;
   const spread = range.map((end) => (metric === "availability" ? (1 - value) / (1 - end) : end / value));
   return { ...ranged, spread };
@@ -280,9 +280,9 @@ export function formatLikelyLines(
   { calibrator, withAllInputs }: { readonly calibrator: string; readonly withAllInputs: boolean },
 ): readonly string[] {
   const tiles = withLikelyRanges(headlineTiles(design, report, null), design, report, likely);
-  const ranges = Object.values(tiles).flatMap(({ label, metric, likelyInFull }) => {
+  const ranges = Object.values(tiles).flatMap(({ label, metric, range }) => {
     const owner = metric?.of === "journey" ? ` of ${journeyName(design, metric.id)}` : "";
-    return likelyInFull === undefined ? [] : `  ${label}${owner}: ${likelyInFull.replace("likely ", "")}`;
+    return range === undefined ? [] : `  ${label}${owner}: ${range}`;
   });
   const inputs = likely.inputs.slice(0, withAllInputs ? undefined : 1).map((input, index) => {
     const sentence = `${index === 0 ? "Measure next" : "  Then"}: ${describeInput(input)}`;

@@ -49,15 +49,19 @@ export function describeOutcome(outcome: JourneyOutcome | null, requests = "requ
 
 /** Formats an outcome for a table cell: "20% fail, 80% slow", "OK", or "Not checked". */
 export function formatOutcome(outcome: JourneyOutcome | null): string {
-  if (outcome === null) return "Not checked";
+  return listShares(outcome).join(", ");
+}
+
+function listShares(outcome: JourneyOutcome | null): readonly [string, ...string[]] {
+  if (outcome === null) return ["Not checked"];
   const { failed, slow } = displayedShares(outcome);
-  if (failed === undefined) return slow === undefined ? "OK" : `${slow} slow`;
-  return slow === undefined ? `${failed} fail` : `${failed} fail, ${slow} slow`;
+  if (failed === undefined) return [slow === undefined ? "OK" : `${slow} slow`];
+  return slow === undefined ? [`${failed} fail`] : [`${failed} fail`, `${slow} slow`];
 }
 
 /** Shortens `formatOutcome` to its first share, for a tile or a narrow row: "20% fail". */
 export function formatWorstShare(outcome: JourneyOutcome | null): string {
-  return formatOutcome(outcome).replace(/, .*/, "");
+  return listShares(outcome)[0];
 }
 
 /** Returns the text that replaces a journey's latency if it has none. */

@@ -196,17 +196,22 @@ function formatChanges({ design, change, sizes, fromLoad, toLoad, checks = [] }:
 }
 
 /** Summarizes a plan: "Reaches 100× peak load with 3 changes, for $48,000/month." */
-export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string {
+export function describeScalingPlan(plan: ScalingPlan): string {
+  const missesSlo = plan.steps.some(({ change }) => change.type === "review-slo");
+  return `${formatPlanResult(plan)}.${missesSlo ? " It still misses an SLO." : ""}`;
+}
+
+/** Returns the load that a plan reaches and its cost, without a final period. */
+export function formatPlanResult({ steps, load, stop }: ScalingPlan): string {
   const last = steps.at(-1);
-  if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan.";
+  if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan";
   const moves = steps.flatMap(({ change }) => change.moves);
   const changes = moves.length === 0 ? "no architecture changes" : formatUnits(moves.length, "change");
   const bound = last.isCostLowerBound ? "at least " : "";
   const cost = last.monthlyCost === null ? "" : `, for ${bound}${formatPlannedCost(last)}/month`;
-  const caveat = steps.some(({ change }) => change.type === "review-slo") ? " It still misses an SLO." : "";
   return stop === null
-    ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}.${caveat}`
-    : `Reaches only ${formatMultiple(stop.load)} peak load on the way to ${formatMultiple(load)}, with ${changes}${cost}.${caveat}`;
+    ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}`
+    : `Reaches only ${formatMultiple(stop.load)} peak load on the way to ${formatMultiple(load)}, with ${changes}${cost}`;
 }
 
 interface StopText {

@@ -87,7 +87,7 @@ export function findingToRisk(
     // Report a replica set under its database, because the canvas shows them as one node.
     nodes: unique(nodes.map(ownerId)),
     edges: finding.edges.filter((id) => !isDerivedId(id)),
-    title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
+    title,
     evidence,
     impact: [impact, ...premise, ...notes].join(" "),
     detection: finding.detection,

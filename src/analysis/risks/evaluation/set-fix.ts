@@ -3,6 +3,7 @@ import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { Catalog } from "#src/core/component-api/kind.ts";
 import { describeInstances } from "#src/core/component-api/rules/fixes.ts";
+import { actionTitle } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
@@ -23,7 +24,7 @@ export function setFixOf(resolved: ResolvedDesign, catalog: Catalog, risks: read
   const name = `each of ${nameMembers(resolved.design, catalog, ids)}`;
   const fixes = members.map(({ fix }) => fix);
   if (action !== undefined && ids.length > 1 && fixes.every((fix) => fix.action === action))
-    return { title: `${action} ${name}`, action, edit };
+    return { ...actionTitle(action, name), edit };
   const isSameTitle = fixed.every(({ fix }) => fix.title === title);
   const merged = describeCounts(resolved, edit, name) ?? (isSameTitle ? title : combineFixes(fixes)?.title);
   return merged === undefined ? null : { title: merged, edit };

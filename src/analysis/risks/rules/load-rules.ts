@@ -10,6 +10,7 @@ import {
 import { limitedFractionOf, rejectedFractionOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, NodeFacts, Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import { describeRedelivery, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { isOrAre } from "#src/core/design/names.ts";
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exceedsTarget, saturates, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -119,7 +120,7 @@ function overloadFinding(context: StructureContext, node: NodeReport): Structura
     nodes: [node],
     // While there's a backlog, every response is too late, which weighs as much as a failure.
     budgetImpact: fails(backloggedFraction * minutesPerAverageYear),
-    title: `${name} is overloaded${drainMs === null ? "" : " during peaks"}`,
+    title: `${name} ${isOrAre(node.id)} overloaded${drainMs === null ? "" : " during peaks"}`,
     evidence: {
       demandPerSecond: quoted.demandPerSecond,
       capacityPerSecond: quoted.capacityPerSecond,
@@ -253,7 +254,7 @@ export const rejects: StructuralRule = {
         return {
           nodes: [node],
           budgetImpact: failsConstantly(fraction),
-          title: `${nameOf(node.id)} ${isOverloaded(node) ? "is overloaded" : "rejects requests"}`,
+          title: `${nameOf(node.id)} ${isOverloaded(node) ? `${isOrAre(node.id)} overloaded` : "rejects requests"}`,
           evidence: {
             rejectedPerSecond,
             demandPerSecond: node.demandPerSecond,
@@ -293,7 +294,7 @@ export const highUtilization: StructuralRule = {
       .map((node) => ({
         nodes: [node],
         budgetImpact: fails(minutesAboveLoad(node.headroom ?? Number.POSITIVE_INFINITY)),
-        title: `${nameOf(node.id)} is above the utilization target`,
+        title: `${nameOf(node.id)} ${isOrAre(node.id)} above the utilization target`,
         evidence: {
           utilization: node.demandUtilization,
           waitMsMean: node.waitMs.mean,

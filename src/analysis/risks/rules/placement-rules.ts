@@ -5,6 +5,7 @@ import { groupOf, isManaged, isSelfHosted } from "#src/core/component-api/rules/
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { allRequestsOf, formatDowntime, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
+import { isOrAre } from "#src/core/design/names.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
@@ -121,7 +122,7 @@ export const exposedStore = nodeRule({
     return {
       budgetImpact: fails(breachMinutesPerYear),
       ...(network === null && { assumption: "whether the clients are outside your network" }),
-      title: `${node.name} is ${network === null ? "directly accessible to clients" : "publicly accessible"}`,
+      title: `${node.name} ${isOrAre(node.id)} ${network === null ? "directly accessible to clients" : "publicly accessible"}`,
       evidence: { clientsThatCallIt: clients.length, publicNetwork: network?.name ?? null },
       impact: `Because ${exposure}, one stolen password or vulnerability exposes all of its data.`,
       detection: `${node.name} gets connections from unknown IP addresses.`,

@@ -2,7 +2,7 @@ import { fails, hangMinutesPerYear } from "#src/core/component-api/rules/failure
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { callRateOf, downstreamNodes, groupOf, writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import { actionTitle } from "#src/core/component-api/rules/rule-helpers.ts";
 import { autoSizeRule } from "#src/core/design/guesses.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
@@ -96,7 +96,7 @@ function crashLossOf(node: NodeFacts, { requirements }: DesignFacts): Finding | 
     detection: "Replication lag.",
     response: "Keep the old primary's log, and reconcile the writes that the new one lacks.",
     prevention: "Fail over to a synchronous standby, or set an RPO that allows this loss.",
-    ...(standbys >= 0 && { fix: { ...nodeFix(`${action} ${name}`, node, change), action } }),
+    ...(standbys >= 0 && { fix: { ...actionTitle(action, name), edit: { nodeSettings: { [node.id]: change } } } }),
     forSet: (members) => ({ title: `Failovers of ${members.name} lose confirmed writes` }),
   };
 }

@@ -7,6 +7,7 @@ import { instancesOf, upstreamNodes } from "#src/core/component-api/rules/node-q
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { isOrAre } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Harm } from "#src/core/results/finding.ts";
 import { rateNounOf } from "#src/core/results/loads-report.ts";
@@ -126,7 +127,7 @@ export const potentialRetryStorm = nodeRule({
       harm: stormHarm(node, seconds),
       ...(isAssumed ? { assumption: `the default capacity of ${node.name}` } : { isConfigured: true }),
       budgetImpact: fails(isAssumed ? stormMinutes : stormMinutesPerYear(seconds)),
-      title: `${node.name} ${seconds < minStableSeconds ? "collapses in" : "is vulnerable to"} a retry storm`,
+      title: `${node.name} ${seconds < minStableSeconds ? "collapses in" : `${isOrAre(node.id)} vulnerable to`} a retry storm`,
       evidence: {
         ...(Number.isFinite(seconds) && { timeToCollapseSeconds: seconds }),
         stormUtilization: overload,
@@ -163,7 +164,7 @@ export const activeRetryStorm = nodeRule({
     if (saturates(demandUtilization) || node.metrics.state === "blocked" || !canPileUp(node)) return null;
     return {
       budgetImpact: failsConstantly(),
-      title: `${node.name} is overloaded by retries`,
+      title: `${node.name} ${isOrAre(node.id)} overloaded by retries`,
       evidence: { load: report.load, stableUpToLoad, demandPerSecond },
       impact: `It could handle its demand of ${formatRateOf(demandPerSecond, rateNounOf(node.metrics))}, but not the retries of timed-out calls.${stableUpToLoad === null ? "" : ` The retry storm starts at ${formatLoadMultiple(report, stableUpToLoad)} peak load and is self-sustaining.`}`,
       detection: `Calls to ${node.name} time out, and it receives more requests than its callers do.`,

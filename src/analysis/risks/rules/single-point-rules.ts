@@ -22,10 +22,10 @@ import {
 } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import {
+  actionTitle,
   countJourneys,
   formatDowntime,
   formatNameList,
-  nodeFix,
   numericSetting,
 } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Harm, OutageImpact } from "#src/core/results/finding.ts";
@@ -347,8 +347,8 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   if (role === "cache" && settings["copies"] === 1)
     return {
       fix: {
-        ...nodeFix(`Replicate ${name}`, id, replicatedCacheSettings(instances, node.definition)),
-        action: "Replicate",
+        ...actionTitle("Replicate", name),
+        edit: { nodeSettings: { [id]: replicatedCacheSettings(instances, node.definition) } },
       },
     };
   if (scope !== "instance") return redundancyFix(node);

@@ -37,7 +37,14 @@ function largestContributorOf({ breakdown }: JourneyReport, percentile: number) 
   const contributors = breakdown.flatMap(({ node, visits, ...ms }) => {
     const fraction = visits > 1 - percentile / 100 && visits < 0.99 ? visits : 1;
     const scope = fraction < 1 ? `for ${formatPercent(fraction)} of requests` : "on average";
-    return latencyContributors.map(([key, what, cure]) => ({ node, ms: (ms[key] ?? 0) / fraction, scope, what, cure }));
+    return latencyContributors.map(([key, what, cure]) => ({
+      node,
+      key,
+      ms: (ms[key] ?? 0) / fraction,
+      scope,
+      what,
+      cure,
+    }));
   });
   return maxBy(contributors, ({ ms }) => ms);
 }
@@ -97,9 +104,9 @@ export const latencyMissed: StructuralRule = {
           const causes = journey.breakdown
             .flatMap(({ node }) => itemById(design.nodes, node) ?? [])
             .filter((node) => node.id === cause || Number(node.settings["latencyMs"]) > ms / 2);
-          const isAssumed = actualMs !== null && longest?.what !== "network latency to" && !causes.some(hasSetSpeed);
+          const isAssumed = actualMs !== null && longest?.key !== "networkMs" && !causes.some(hasSetSpeed);
           const node = itemById(design.nodes, cause);
-          const isTail = longest?.what === "processing in" && (journey.latencyMs.mean ?? ms) < ms / 2;
+          const isTail = longest?.key === "serviceMs" && (journey.latencyMs.mean ?? ms) < ms / 2;
           const basis = isAssumed ? "default service times" : node && defaultBehind(node, actualMs === null, isTail);
           return {
             ...(basis && { assumption: basis }),

@@ -85,12 +85,13 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
   const names = formatNameList(changes.map(([id]) => nameOf(id)));
   const delay = `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`;
   const [worst] = causes;
-  const verb = stopped.includes(worst?.id ?? "") ? "takes down" : "overloads";
+  const isStopped = stopped.includes(worst?.id ?? "");
+  const verb = isStopped ? "takes down" : "overloads";
   const alike = causes
     .filter((node) => node === worst || !isFailing || harmOf(node.id) > 0)
-    .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
+    .filter(({ id }) => stopped.includes(id) === isStopped);
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
-  const count = (verb === "takes down" ? down : overloads).length;
+  const count = (isStopped ? down : overloads).length;
   const subject = alike.length > 2 ? `${count} components` : listNames(alike);
   return {
     nodes: causes,

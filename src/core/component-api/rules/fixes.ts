@@ -2,9 +2,10 @@ import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
-import { formatUnits } from "../captions.ts";
+import { formatExactly, formatUnits } from "../captions.ts";
 import type { Finding } from "./failure-rule.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
+import { actionTitle } from "./rule-helpers.ts";
 
 /** An object to spread into a finding. It's empty if no single change fixes the risk. */
 type OptionalFix = Pick<Finding, "fix">;
@@ -67,8 +68,10 @@ export function describeInstances(
 export const redundancyActions = { standby: "Add a standby to", replica: "Replicate", instance: "Run 2 instances of" };
 
 /** Formats the count that a fix sets: "3 instances", or "at least 3 instances" for a minimum. */
-export function formatInstanceSettings({ instances, minInstances }: Settings): string {
-  return `${minInstances ? "at least " : ""}${formatUnits(Number(minInstances ?? instances), "instance")}`;
+export function formatInstanceSettings({ instances, minInstances }: Settings, omitsPlural = false): string {
+  const count = Number(minInstances ?? instances);
+  const amount = omitsPlural && count !== 1 ? formatExactly(count) : formatUnits(count, "instance");
+  return `${minInstances ? "at least " : ""}${amount}`;
 }
 
 /** Returns a fix that adds a second instance, replica, or standby to a node without redundancy. */
@@ -86,8 +89,8 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   if (change === null) return noFix;
   if (change.type === "instance")
     return node.needsEveryInstance ? noFix : setInstancesFix(node, node.today.instancesRecommended ?? 2);
-  const action = redundancyActions[change.type];
-  return { fix: { title: `${action} ${name}`, action, edit: { nodeSettings: { [id]: change.settings } } } };
+  const edit = { nodeSettings: { [id]: change.settings } };
+  return { fix: { ...actionTitle(redundancyActions[change.type], name), edit } };
 }
 
 /** Returns the settings that give a node without redundancy a spare. Null if more instances would only split its keys. */
@@ -123,8 +126,7 @@ export function circuitBreakerFix({ name, callers }: NodeFacts): OptionalFix {
   const retriedCalls = callers.filter(({ retries, hasCircuitBreaker }) => retries > 0 && !hasCircuitBreaker);
   if (retriedCalls.length === 0) return noFix;
   const edgeSettings = Object.fromEntries(retriedCalls.map(({ id }) => [id, { circuitBreaker: true }]));
-  const action = "Add a circuit breaker for";
-  return { fix: { title: `${action} ${name}`, action, edit: { edgeSettings } } };
+  return { fix: { ...actionTitle("Add a circuit breaker for", name), edit: { edgeSettings } } };
 }
 
 /**

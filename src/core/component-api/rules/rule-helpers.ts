@@ -58,3 +58,13 @@ export function nodeFix(title: string, node: Reference, settings: Settings): Fix
 export function edgeFix(title: string, edges: readonly Reference[], settings: Settings): Fix {
   return { title, edit: { edgeSettings: Object.fromEntries(edges.map((edge) => [idOf(edge), settings])) } };
 }
+
+/** Titles a fix that suits several components, so that lists can name them all after one action. */
+export function actionTitle(action: string, subject: string): Pick<Fix, "title" | "action"> {
+  return { title: `${action} ${subject}`, action };
+}
+
+/** Returns the subject that `actionTitle` got, or an empty string for a fix without an action. */
+export function actionSubject({ title, action = title }: Fix): string {
+  return title.slice(action.length + 1);
+}

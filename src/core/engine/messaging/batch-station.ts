@@ -5,7 +5,7 @@ import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import { uniformDistribution } from "../latency/uniform-distribution.ts";
-import { approximation, exact } from "../model/accuracy.ts";
+import { approximation, exact, poisson } from "../model/accuracy.ts";
 import type { Batching } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { serverCountOf } from "../model/model-queries.ts";
@@ -107,12 +107,10 @@ function isSizeIndependent({ serviceTimeMs }: StationLoad, { fixedMs, size }: Ba
   return size === 1 || serviceTimeMs - fixedMs / size <= 1e-12 * serviceTimeMs;
 }
 
-const approximateAccuracy = approximation(
-  "M/G^[1,B]/c",
-  "Neuts 1967 (bulk service) at the mean batch size, scaled to two moments",
-  14,
+const approximateAccuracy = poisson(
+  approximation("M/G^[1,B]/c", "Neuts 1967 (bulk service) at the mean batch size, scaled to two moments", 14),
 );
-const exactAccuracy = exact("M/M^[1,B]/c", "Bailey 1954; Chaudhry and Templeton 1983, section 4.2");
+const exactAccuracy = poisson(exact("M/M^[1,B]/c", "Bailey 1954; Chaudhry and Templeton 1983, section 4.2"));
 
 /** Below this load, every batch has one item and finds an idle server. */
 const NO_LOAD = 1e-9;

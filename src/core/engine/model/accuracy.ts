@@ -12,6 +12,39 @@ export interface Accuracy {
   readonly reason?: string;
 }
 
+/** The facts about a station's formula that decide whether to simulate. Reports don't include them. */
+export interface StationFormula {
+  /** Set for a Kendall model with Poisson arrivals, such as M/M/1. */
+  readonly isPoisson?: boolean;
+  /** Set for M/G/c and its variants, whose percentiles are fitted to two moments. */
+  readonly isFitted?: boolean;
+  /** Set if the queueing delay uses only the mean and variance of a shaped service time. */
+  readonly ignoresShape?: boolean;
+  /** Set if a CPU quota's pauses dominate the delay. */
+  readonly isThrottled?: boolean;
+}
+
+export interface StationAccuracy extends Accuracy {
+  readonly formula?: StationFormula;
+}
+
+/** Marks a model with Poisson arrivals. */
+export function poisson(accuracy: Accuracy): StationAccuracy {
+  return { ...accuracy, formula: { isPoisson: true } };
+}
+
+/** Marks M/G/c or a variant of it. */
+export function fittedPoisson(accuracy: Accuracy): StationAccuracy {
+  return { ...accuracy, formula: { isPoisson: true, isFitted: true } };
+}
+
+/** Separates the accuracy that reports show from the formula. An accuracy without one keeps its identity. */
+export function splitFormula(station: StationAccuracy): { accuracy: Accuracy; formula: StationFormula } {
+  if (station.formula === undefined) return { accuracy: station, formula: {} };
+  const { formula, ...accuracy } = station;
+  return { accuracy, formula };
+}
+
 export function exact(model: string, source: string): Accuracy {
   return { kind: "exact", model, source, typicalErrorPercent: null };
 }
@@ -21,6 +54,12 @@ export function approximation(model: string, source: string, typicalErrorPercent
 }
 
 /** Describes an approximation that builds on `base`, so its error is at least that of `base`. */
-export function approximationOf(base: Accuracy, model: string, source: string, errorPercent: number): Accuracy {
-  return approximation(model, source, Math.max(errorPercent, base.typicalErrorPercent ?? 0));
+export function approximationOf(
+  base: StationAccuracy,
+  model: string,
+  source: string,
+  errorPercent: number,
+): StationAccuracy {
+  const accuracy = approximation(model, source, Math.max(errorPercent, base.typicalErrorPercent ?? 0));
+  return base.formula === undefined ? accuracy : { ...accuracy, formula: base.formula };
 }

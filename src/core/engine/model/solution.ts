@@ -1,4 +1,4 @@
-import type { Accuracy } from "./accuracy.ts";
+import type { Accuracy, StationFormula } from "./accuracy.ts";
 import type { Program } from "./analysis-model.ts";
 import type { JourneyOutcome } from "./journey-outcome.ts";
 import type { LatencyDistribution } from "./latency-distribution.ts";
@@ -58,6 +58,7 @@ export interface StationResult {
   /** Queueing delay plus service time. Later delays and calls count only if they block the server. */
   readonly sojournDistribution: LatencyDistribution | null;
   readonly accuracy: Accuracy;
+  readonly formula: StationFormula;
 }
 
 export interface LimiterResult {

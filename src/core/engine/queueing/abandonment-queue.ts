@@ -1,4 +1,4 @@
-import { type Accuracy, approximation } from "../model/accuracy.ts";
+import { approximation, fittedPoisson, poisson, type StationAccuracy } from "../model/accuracy.ts";
 import { type ErlangA, solveErlangA, type WaitStats } from "./erlang-a.ts";
 import { type AbandonmentDistributions, erlangAWaitDistributions } from "./erlang-a-wait-distributions.ts";
 import { effectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
@@ -78,20 +78,22 @@ export function solveAbandonmentQueue(spec: QueueSpec, patience: number, stretch
   };
 }
 
-function exactnessOf(spec: QueueSpec, isExact: boolean): Accuracy {
+function exactnessOf(spec: QueueSpec, isExact: boolean): StationAccuracy {
   const notation = spec.queueLimit === null ? "c" : "c/K";
   const contended = spec.scalability == null ? "" : ", server contention";
   if (isExact) {
-    return {
+    return poisson({
       kind: spec.scalability == null ? "exact" : "approximation",
       model: `M/M/${notation}+M (Erlang-A${contended})`,
       source: "Palm 1957; Garnett, Mandelbaum, and Reiman 2002",
       typicalErrorPercent: spec.scalability == null ? null : 1,
-    };
+    });
   }
-  return approximation(
-    `${spec.arrivalScv === 1 ? "M" : "GI"}/G/${notation}+M via time-scaled Erlang-A${contended}`,
+  const isPoisson = spec.arrivalScv === 1;
+  const accuracy = approximation(
+    `${isPoisson ? "M" : "GI"}/G/${notation}+M via time-scaled Erlang-A${contended}`,
     "Garnett, Mandelbaum, and Reiman 2002; scaling from Ward and Glynn 2003",
     5,
   );
+  return isPoisson ? fittedPoisson(accuracy) : accuracy;
 }

@@ -1,4 +1,4 @@
-import { type Accuracy, approximation } from "../model/accuracy.ts";
+import { approximation, fittedPoisson, poisson, type StationAccuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { idleServerStates } from "./idle-server-states.ts";
 import { conditionalWaitScv } from "./mg1.ts";
@@ -63,10 +63,11 @@ export function solveContendedQueue(spec: QueueSpec, scalability: Scalability, s
   };
 }
 
-function contentionExactness(isExact: boolean): Accuracy {
-  return approximation(
+function contentionExactness(isExact: boolean): StationAccuracy {
+  const accuracy = approximation(
     isExact ? "M/M/c with server contention" : "M/G/c with server contention",
     "universal scalability law: Gunther 1993; birth–death: Kleinrock 1975, section 3.1",
     isExact ? 1 : 5,
   );
+  return isExact ? poisson(accuracy) : fittedPoisson(accuracy);
 }

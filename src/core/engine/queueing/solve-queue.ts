@@ -1,4 +1,4 @@
-import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
+import { approximation, exact, fittedPoisson, poisson, type StationAccuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { type Abandonment, solveAbandonmentQueue } from "./abandonment-queue.ts";
 import { solveContendedQueue } from "./contended-queue.ts";
@@ -34,7 +34,7 @@ export interface QueueSpec {
 
 /** A queue's steady state. Times are in units of the mean service time. */
 export interface QueueSolution extends FiniteQueue {
-  readonly exactness: Accuracy;
+  readonly exactness: StationAccuracy;
   /** Present only if requests can abandon the queue. The other delay metrics then cover all accepted requests. */
   readonly abandonment?: Abandonment;
   /** Factor by which server contention increases the mean service time. Defaults to 1. */
@@ -180,16 +180,14 @@ function lerp(first: number, second: number, fraction: number): number {
 const NO_WAITING = { waitProbability: 0, conditionalMeanWait: 0, conditionalScv: 1 } as const;
 const ROUND_ROBIN_BLOCKING = exact("E_N/G/c with no queue (round robin)", "Takács 1962");
 const APPROXIMATE_ROUND_ROBIN_BLOCKING = approximation("E_N/G/c with no queue", "Takács 1962 (GI/M/c)", 4);
-const BIRTH_DEATH = exact("M/M/c/K", "Kleinrock 1975, section 3.6");
+const BIRTH_DEATH = poisson(exact("M/M/c/K", "Kleinrock 1975, section 3.6"));
 const ERLANG_B = exact("Erlang loss (M/G/c/c)", "Erlang 1917; insensitivity: Sevastyanov 1957");
-const EMBEDDED_CHAIN = exact("M/G/1/K", "Kendall 1953; recursion: Ramaswami 1988");
-const EFFECTIVE_QUEUE_LIMIT = approximation(
-  "M/G/c/K via effective queue length",
-  "Kimura 1996; MacGregor Smith 2003",
-  4,
+const EMBEDDED_CHAIN = poisson(exact("M/G/1/K", "Kendall 1953; recursion: Ramaswami 1988"));
+const EFFECTIVE_QUEUE_LIMIT = fittedPoisson(
+  approximation("M/G/c/K via effective queue length", "Kimura 1996; MacGregor Smith 2003", 4),
 );
 
-function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Accuracy {
+function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): StationAccuracy {
   if (arrivalScv !== 1) {
     return servers === 1
       ? approximation("GI/G/1", "Krämer and Langenbach-Belz 1976", 5)
@@ -197,13 +195,13 @@ function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Ac
   }
   if (variability === 1) {
     return servers === 1
-      ? exact("M/M/1", "Kleinrock 1975, section 3.2")
-      : exact("M/M/c", "Erlang 1917 (delay formula)");
+      ? poisson(exact("M/M/1", "Kleinrock 1975, section 3.2"))
+      : poisson(exact("M/M/c", "Erlang 1917 (delay formula)"));
   }
-  if (servers === 1) return exact("M/G/1", "Pollaczek 1930, Khinchine 1932; Takács 1962");
+  if (servers === 1) return poisson(exact("M/G/1", "Pollaczek 1930, Khinchine 1932; Takács 1962"));
   // The errors cover the percentiles, which are fitted to the mean and variance of the delay.
   const scv = variability * variability;
-  if (scv > KIMURA_MAX_SCV) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9);
-  if (scv === 0) return approximation("M/D/c", "Cosmetatos 1975", 2);
-  return approximation("M/G/c", "Kimura 1986", scv > 2 ? 5 : 2);
+  if (scv > KIMURA_MAX_SCV) return fittedPoisson(approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9));
+  if (scv === 0) return poisson(approximation("M/D/c", "Cosmetatos 1975", 2));
+  return fittedPoisson(approximation("M/G/c", "Kimura 1986", scv > 2 ? 5 : 2));
 }

@@ -1,5 +1,5 @@
 import { bisect } from "#src/core/util/numbers.ts";
-import { type Accuracy, approximation, exact } from "../model/accuracy.ts";
+import { approximation, exact, fittedPoisson, poisson, type StationAccuracy } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import { withReplacement } from "./balancing/draws-with-replacement.ts";
 import { groupQueuesByLoad, type QueueLoadGroup } from "./balancing/group-queues-by-load.ts";
@@ -219,18 +219,19 @@ function loadWithWait(servers: number, meanWait: number): number {
   return bisect(0, servers, 50, (middle) => meanWaitMMc(servers, middle) <= meanWait).low;
 }
 
-function sharingExactness(isPoisson: boolean, isExact: boolean, queueLimit: number | null): Accuracy {
+function sharingExactness(isPoisson: boolean, isExact: boolean, queueLimit: number | null): StationAccuracy {
   const notation = queueLimit === null ? "c" : "c/K";
   if (isExact) {
-    return exact(`M/M/${notation} processor sharing`, "Coffman, Muntz, and Trotter 1970; mean: Kelly 1979");
+    return poisson(exact(`M/M/${notation} processor sharing`, "Coffman, Muntz, and Trotter 1970; mean: Kelly 1979"));
   }
-  return approximation(
+  const accuracy = approximation(
     `${isPoisson ? "M" : "GI"}/G/${notation} processor sharing`,
     isPoisson
       ? "exact mean: Kelly 1979; distribution fitted to the variance of Yashkov 1983"
       : "mean from exponential service; distribution fitted to the variance of Yashkov 1983",
     isPoisson ? 5 : 8,
   );
+  return isPoisson ? fittedPoisson(accuracy) : accuracy;
 }
 
 export const NO_QUEUEING = exact("no queueing", "no load");

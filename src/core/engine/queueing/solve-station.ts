@@ -4,7 +4,7 @@ import { constantDistribution } from "../latency/basic-distributions.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { mixture } from "../latency/mixture.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import { type Accuracy, exact } from "../model/accuracy.ts";
+import { exact, type StationAccuracy } from "../model/accuracy.ts";
 import type { Dispatch, Scalability, Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { serverCountOf } from "../model/model-queries.ts";
@@ -87,7 +87,7 @@ export interface StationSolution {
   readonly serviceStretch: number;
   /** True for processor sharing, under which delay is proportional to request size. */
   readonly isProcessorSharing: boolean;
-  readonly exactness: Accuracy;
+  readonly exactness: StationAccuracy;
 }
 
 /**
@@ -277,8 +277,8 @@ function ratesOf({ ratePerSecond, solution }: SolvedQueues) {
 }
 
 /** Returns the accuracy of the least accurate queue group. Unstable groups count as exact. */
-function lowestAccuracy(groups: readonly SolvedQueues[]): Accuracy {
-  let worst: Accuracy = SATURATED;
+function lowestAccuracy(groups: readonly SolvedQueues[]): StationAccuracy {
+  let worst: StationAccuracy = SATURATED;
   for (const { solution } of groups) {
     const exactness = solution?.exactness;
     if (exactness === undefined) continue;

@@ -1,7 +1,7 @@
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
-import { type Accuracy, approximationOf } from "../model/accuracy.ts";
+import { approximationOf, type StationAccuracy } from "../model/accuracy.ts";
 import type { Station } from "../model/analysis-model.ts";
 import { type MmppQueue, solveMmppQueue } from "../queueing/mmpp-queue.ts";
 import { stationsIn } from "./pools/worker-pools.ts";
@@ -150,7 +150,7 @@ function solveBurstyQueue({ state, station, bursts, utilization }: BurstTarget, 
   return { queue, bursty: solveMmppQueue(queue) };
 }
 
-function withBursts(base: Accuracy): Accuracy {
+function withBursts(base: StationAccuracy): StationAccuracy {
   const model = `${base.model}, with bursts from a Markov-modulated queue`;
   return approximationOf(base, model, `${base.source}; matrix-geometric solution of MMPP-2/M/c`, TYPICAL_ERROR_PERCENT);
 }

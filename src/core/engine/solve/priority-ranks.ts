@@ -3,7 +3,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import { type Accuracy, approximationOf } from "../model/accuracy.ts";
+import { approximationOf, type StationAccuracy } from "../model/accuracy.ts";
 import type { Priorities, Station } from "../model/analysis-model.ts";
 import { type ClassLoad, solvePriorityQueue, sumClassLoads } from "../queueing/priority-queue.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
@@ -93,7 +93,7 @@ function priorityAccuracy(
   load: StationLoad,
   { exactness: accuracy }: StationSolution,
   demands: readonly Demand[],
-): Accuracy {
+): StationAccuracy {
   const model = `${accuracy.model}, with priority scheduling`;
   const source = `${accuracy.source}; Cobham 1954`;
   const isSimple =

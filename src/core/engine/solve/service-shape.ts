@@ -3,7 +3,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
-import { approximationOf } from "../model/accuracy.ts";
+import { approximationOf, type StationAccuracy } from "../model/accuracy.ts";
 import { serverCountOf } from "../model/model-queries.ts";
 import { shapedWait } from "../queueing/shaped-wait.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
@@ -12,8 +12,10 @@ import { mixWeighted, type WeightedDistribution } from "./outcome.ts";
 /** Rarer waits and rejections don't affect any reported percentile. */
 const NEGLIGIBLE = 1e-6;
 
-/** Names the model of a queue whose delay uses only the mean and variance of a shaped service time. */
-export const TWO_MOMENT_SUFFIX = ", from the mean and variance of the service time";
+function withTwoMoments(base: StationAccuracy): StationAccuracy {
+  const model = `${base.model}, from the mean and variance of the service time`;
+  return { ...approximationOf(base, model, base.source, 15), formula: { ...base.formula, ignoresShape: true } };
+}
 
 /**
  * Replaces the service time that a station's solution derived from `variability` with the real one. For an unbounded
@@ -50,14 +52,13 @@ export function withServiceShape(
     return {
       ...solution,
       sojournDistribution: lazyDistribution(() => sequence([servedWaitDistribution, served()])),
-      exactness: isRare
-        ? exactness
-        : approximationOf(exactness, exactness.model + TWO_MOMENT_SUFFIX, exactness.source, 15),
+      exactness: isRare ? exactness : withTwoMoments(exactness),
     };
   }
   const servers = load.dispatch === "shared-queue" ? serverCountOf(load) : load.servers;
   const wait = shapedWait(service, { servers, utilization: solution.utilization, waitProbability, meanWaitMs });
-  const model = `${exactness.model.startsWith("M/") ? "M" : "GI"}/G/${servers === 1 ? 1 : "c"} with the full service time distribution`;
+  const arrivals = exactness.formula?.isPoisson ? "M" : "GI";
+  const model = `${arrivals}/G/${servers === 1 ? 1 : "c"} with the full service time distribution`;
   return {
     ...solution,
     meanWaitMs: wait.meanMs,

@@ -3,7 +3,7 @@ import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { consumerOf } from "../flow/redelivery.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
-import { approximation, exact } from "../model/accuracy.ts";
+import { approximation, exact, splitFormula } from "../model/accuracy.ts";
 import type { Station } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { serverCountOf } from "../model/model-queries.ts";
@@ -69,6 +69,7 @@ export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load
       solution === null || solution.saturated || isAtCapacity || completedFraction < state.completedFraction - 1e-6;
     const unthrottled = (prepared.unthrottled.arrivals[index] ?? 0) * load;
     const offered = Math.max(arrivalsPerSecond, unthrottled);
+    const { accuracy, formula } = splitFormula(solution?.exactness ?? blockedForeverAccuracy);
     return {
       arrivalsPerSecond,
       offeredUtilization: offered === 0 ? 0 : offered / capacity,
@@ -88,7 +89,8 @@ export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load
       waitDistribution: saturated ? null : solution.waitDistribution,
       servedWaitDistribution: saturated ? null : solution.servedWaitDistribution,
       sojournDistribution: saturated ? null : sojournDistribution(prepared, index, solution, state.serviceDistribution),
-      accuracy: solution?.exactness ?? blockedForeverAccuracy,
+      accuracy,
+      formula,
       ...(ranks !== undefined && { ranks }),
     };
   });

@@ -2,7 +2,7 @@ import { sum, sumBy } from "#src/core/util/collections.ts";
 import { forEachStep } from "../flow/program-walk.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { sequence } from "../latency/sequence.ts";
-import { approximation } from "../model/accuracy.ts";
+import { approximation, type StationAccuracy } from "../model/accuracy.ts";
 import type { CpuQuota, TimeDistribution } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
@@ -10,11 +10,10 @@ import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
 import { meanOf, throttlingDelay } from "./cpu-throttling.ts";
 import type { StationUsage } from "./prepared-model.ts";
 
-export const throttledAccuracy = approximation(
-  "CPU quota with a 100 ms period",
-  "Linux CFS bandwidth control; Kingman 1961",
-  15,
-);
+export const throttledAccuracy: StationAccuracy = {
+  ...approximation("CPU quota with a 100 ms period", "Linux CFS bandwidth control; Kingman 1961", 15),
+  formula: { isThrottled: true },
+};
 
 /** If fewer requests are throttled, the quota doesn't affect p99, so the queueing model's own accuracy applies. */
 const MIN_THROTTLED_FRACTION = 1e-3;

@@ -145,7 +145,8 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
 /** Returns text such as "Payments, collapsed group, 5 components, …, 300 per second in, Ledger 63% utilization". */
 function describeGroup({ card, inventory }: GroupAppearance, severity: Severity | null): string {
   const { name, caption, throughput, status, worstName } = card;
-  const worst = status === null ? "" : `${worstName} ${formatCardMetric(status)}`.replace(/ util$/, " utilization");
+  const spoken = status?.isUtilization ? { ...status, label: "utilization" } : status;
+  const worst = spoken === null ? "" : `${worstName} ${formatCardMetric(spoken)}`;
   return joinNonEmpty(
     [
       name,

@@ -24,7 +24,7 @@ export function describeNodeForScreenReader(
   severity: Severity | null,
 ): string {
   const { throughput, status } = card;
-  const utilization = status?.label === "util" ? `utilization ${status.value}` : "";
+  const utilization = status?.isUtilization ? `utilization ${status.value}` : "";
   return joinNonEmpty(
     [
       card.name,
@@ -38,7 +38,7 @@ export function describeNodeForScreenReader(
       status === null || utilization !== ""
         ? ""
         : formatCardMetric({ ...status, label: status.fullLabel ?? status.label }),
-      status?.prefix === "Hot:" ? "hot shard" : "",
+      status?.isHot ? "hot shard" : "",
       card.isBottleneck ? "bottleneck" : "",
       ...riskPhrases(severity),
     ],

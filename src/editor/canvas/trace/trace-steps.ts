@@ -109,7 +109,12 @@ export function finishTracing(session: Session, trace: Trace): void {
   if (calls.length > 0) {
     if (!runOnRow(session, `Trace the path of ${name}`, tracePath, { journeyId, calls })) return;
     const moved = describeMovedJourneys(before.design, session.getDesign(), before.journeyId);
-    session.notify("info", `Set the route of ${name}. ${moved}`.trim(), { label: "Undo", run: session.undo });
+    session.notify(
+      "info",
+      `Set the route of ${name}. ${moved}`.trim(),
+      { label: "Undo", run: session.undo },
+      "route-set",
+    );
   }
   stopTracing(session);
 }

@@ -1,3 +1,4 @@
+import { workerStopped } from "#src/core/util/load-error.ts";
 /** The subset of `Worker` that clients use, so that tests can pass a fake. */
 export interface WorkerLike<Request> {
   postMessage(request: Request, options?: StructuredSerializeOptions): void;
@@ -26,7 +27,7 @@ interface WorkerClientOptions<Request, Message> {
 export function createWorkerClient<Request, Message = unknown>(
   options: WorkerClientOptions<Request, Message>,
 ): WorkerClient<Request> {
-  const { startWorker, onMessage, onFailure, defaultReason = "the worker stopped" } = options;
+  const { startWorker, onMessage, onFailure, defaultReason = workerStopped } = options;
   let current: WorkerLike<Request> | null = null;
 
   function stop(): void {

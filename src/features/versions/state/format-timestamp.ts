@@ -14,7 +14,7 @@ export function formatTimeOfDay(atMs: number): string {
 export function formatRelativeDay(atMs: number, nowMs: number): string {
   const timestamp = new Date(atMs);
   if (Number.isNaN(timestamp.getTime())) return "Earlier";
-  const days = Math.round((startOfDay(nowMs) - startOfDay(atMs)) / dayMs);
+  const days = daysBetween(atMs, nowMs);
   if (days === 0) return "Today";
   if (days === 1) return "Yesterday";
   return days > 1 && days < 7 ? weekdayFormat.format(timestamp) : dateFormat.format(timestamp);
@@ -22,9 +22,13 @@ export function formatRelativeDay(atMs: number, nowMs: number): string {
 
 /** Formats a timestamp for use in a sentence, such as "14:31", "yesterday, 14:31", or "Friday, 14:31". */
 export function formatTimestamp(atMs: number, nowMs: number): string {
-  const day = formatRelativeDay(atMs, nowMs);
-  if (day === "Today") return formatTimeOfDay(atMs);
-  return `${day === "Yesterday" ? "yesterday" : day}, ${formatTimeOfDay(atMs)}`;
+  const days = daysBetween(atMs, nowMs);
+  if (days === 0) return formatTimeOfDay(atMs);
+  return `${days === 1 ? "yesterday" : formatRelativeDay(atMs, nowMs)}, ${formatTimeOfDay(atMs)}`;
+}
+
+function daysBetween(fromMs: number, toMs: number): number {
+  return Math.round((startOfDay(toMs) - startOfDay(fromMs)) / dayMs);
 }
 
 function startOfDay(atMs: number): number {

@@ -11,7 +11,7 @@ import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { ascending, indexById } from "#src/core/util/collections.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
-import { formatTextError } from "../../text-syntax/plan-text.ts";
+import { formatTextError } from "../../text-syntax/parsed-text.ts";
 import { type Applied, applyBlock, failAt, headerOf, type Outcome } from "../../text-syntax/proposals/apply-block.ts";
 import { exactKeyword } from "../../text-syntax/proposals/parse-block.ts";
 import { restoredNote } from "../restore-items.ts";

@@ -3,7 +3,11 @@ import { withRouteNote } from "#src/analysis/editing/journeys/guessed-routes.ts"
 import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { type RankedJourney, rankJourneys } from "#src/analysis/metrics/rank-journeys.ts";
 import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
-import { formatJourneyAvailability, formatSloValues, sloMetric } from "#src/analysis/metrics/text/format-verdict.ts";
+import {
+  formatJourneyAvailability,
+  formatSloPercentile,
+  formatSloValues,
+} from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatLikely, formatResultRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { isFailing } from "#src/analysis/metrics/worst-journey.ts";
@@ -81,7 +85,7 @@ function sloRow({ design, report, likely }: SloContext, row: RankedJourney, with
     formatRateOf(journey.offeredPerSecond),
     ...(latency === undefined
       ? ["none", p99Text]
-      : [`${sloMetric(latency).replace(" latency", "")} ≤ ${formatSloValues(latency).target}`, predicted(latency)]),
+      : [`${formatSloPercentile(latency)} ≤ ${formatSloValues(latency).target}`, predicted(latency)]),
     availability === undefined ? "none" : `≥ ${formatSloValues(availability).target}`,
     availability === undefined || availability.outcome !== undefined ? uptime : predicted(availability),
     slos.length === 0 ? status : { ...status, text: withRouteNote(status.text, design, journey.id) },

@@ -50,7 +50,7 @@ export function buildSloRows({
     const { target, actual } = formatSloValues(slo);
     const measured = sloMetric(slo);
     const failing = slo.type === "availability" && slo.outcome && itemById(report.journeys, slo.journey);
-    const [outlook, range] = likely === undefined ? [] : [sloOutlook(slo, likely), formatSloRange(slo, likely)];
+    const [outlook, range] = likely === undefined ? [] : [sloOutlook(slo, likely), formatSloRange(slo, likely, "")];
     return {
       key: slo.type === "budget" ? measured : `${slo.journey} ${measured}`,
       journey: slo.type === "budget" ? "Whole design" : journeyName(design, slo.journey),
@@ -59,7 +59,7 @@ export function buildSloRows({
       result: failing ? `${formatJourneyAvailability(report.verdict, failing)}, but ${actual}` : actual,
       isMet: slo.met,
       status: slo.met ? "met" : isEvaluated(slo) ? "MISSED" : "UNKNOWN",
-      outlook: outlook ? `${outlook}${range ? ` (${range.replace("likely ", "")})` : ""}` : "",
+      outlook: outlook ? `${outlook}${range ? ` (${range})` : ""}` : "",
       budget: formatErrorBudget(slo),
     };
   });

@@ -6,7 +6,14 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft, RecordFacts } from "../design-draft.ts";
 import type { PairField } from "../facts/setting-pairs.ts";
 import { nameKeyOf } from "../node-name-index.ts";
-import type { CallOptions, ExactFact, ParsedNode, TextRange, Warn } from "../parsed-text.ts";
+import {
+  type CallOptions,
+  type ExactFact,
+  errorWarning,
+  type ParsedNode,
+  type TextRange,
+  type Warn,
+} from "../parsed-text.ts";
 import { commentMark } from "../tokens.ts";
 import { type Facts, fieldsOf, fromFacts, guessKeyOf, mapReferences, readFact, toFacts } from "./record-facts.ts";
 
@@ -64,5 +71,5 @@ export function setFacts(draft: Draft, { table, id, at, facts }: RecordFacts, wa
   const records = { nodes: [], edges: [], journeys: [], annotations: [], [table]: [record] };
   const result = upsertRecords(draft.design, { records, kinds: kindDirectory });
   if (result.ok) draft[table].set(id, record);
-  else warn({ at, text: `${result.problem.message} Expected ${result.problem.expected}.` });
+  else warn(errorWarning(at, result.problem));
 }

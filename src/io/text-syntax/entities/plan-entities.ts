@@ -7,7 +7,7 @@ import { entityName } from "#src/core/design/names.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Draft } from "../design-draft.ts";
-import type { ParseWarning, Warn } from "../parsed-text.ts";
+import { type ParseWarning, suggestionFix, type Warn } from "../parsed-text.ts";
 import { type EntityMention, writeEntityName } from "./entity-names.ts";
 import type { HeldEntity } from "./parse-held-entities.ts";
 import type { ParsedUse } from "./parse-uses.ts";
@@ -64,7 +64,7 @@ function warnAboutUnknown(draft: Draft, { at, name }: EntityMention): ParseWarni
 }
 
 function suggestName({ at }: EntityMention, problem: string, closest: string): ParseWarning {
-  const quickFix = { label: `${closest}?`, at, replacement: writeEntityName(closest) };
+  const quickFix = suggestionFix(closest, at, writeEntityName(closest));
   return { at, text: `${problem} Did you mean “${closest}”?`, quickFix };
 }
 

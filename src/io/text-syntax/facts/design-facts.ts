@@ -9,7 +9,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Cursor } from "../cursor.ts";
 import type { Draft } from "../design-draft.ts";
-import type { Amounts, Fact, ParsedNode, ParsedText, Warn } from "../parsed-text.ts";
+import { type Amounts, errorWarning, type Fact, type ParsedNode, type ParsedText, type Warn } from "../parsed-text.ts";
 import { commentMark } from "../tokens.ts";
 import { type PairField, readPair } from "./setting-pairs.ts";
 import { duration, toMs } from "./value-patterns.ts";
@@ -119,5 +119,5 @@ function applyFact(fact: Fact, draft: Draft, warn: Warn): void {
   const result =
     table === "prices" ? setPrices(design, { prices: values }) : setRequirements(design, { requirements: values });
   if (result.ok) draft.fields = { ...draft.fields, [table]: values };
-  else warn({ at, text: `“${text}” is ignored. Expected ${result.problem.expected}.` });
+  else warn(errorWarning(at, { message: `“${text}” is ignored.`, expected: result.problem.expected }));
 }

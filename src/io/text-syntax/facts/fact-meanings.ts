@@ -9,7 +9,15 @@ import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.
 import { userSettings } from "#src/core/design/guesses.ts";
 import { ascending, hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import type { Amounts, Fact, ParsedNode, ParseWarning, TextRange, Warn } from "../parsed-text.ts";
+import {
+  type Amounts,
+  type Fact,
+  type ParsedNode,
+  type ParseWarning,
+  suggestionFix,
+  type TextRange,
+  type Warn,
+} from "../parsed-text.ts";
 import { markLostRate } from "../unknown-amount.ts";
 import { readPair } from "./setting-pairs.ts";
 
@@ -224,7 +232,7 @@ export function interpretFacts(
     const subject = target.isContainer && "minInstances" in values ? "The minimum in " : "";
     const typo = String(values["unknownMachine"] ?? "");
     const machine = typo && suggestMachine(typo);
-    const fix = machine && { quickFix: { label: `${machine}?`, at, replacement: text.replace(typo, machine) } };
+    const fix = machine && { quickFix: suggestionFix(machine, at, text.replace(typo, machine)) };
     if (!reason) return true;
     const warning = { at, text: `${subject}“${text}” is ignored because ${reason}.`, ...fix };
     warn(kind.role === "source" ? markLostRate(warning, text) : warning);

@@ -6,7 +6,7 @@ import { decimal, findPercentage, toDecimal, toRatio } from "#src/core/util/amou
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import type { Fact, ParseWarning, TextRange } from "../parsed-text.ts";
+import { type Fact, type ParseWarning, suggestionFix, type TextRange } from "../parsed-text.ts";
 
 export type PairField = Pick<SettingField, "name" | "title" | "unit"> &
   Partial<Pick<SettingField, "input" | "choices">>;
@@ -91,7 +91,7 @@ export function readPair(
   );
   const problem = `${owner} has no “${key}” setting, so it's ignored.`;
   if (closest === null) return fail({ at, text: problem });
-  const quickFix = { label: `${closest}?`, at: { from: at.from, to: at.from + key.length }, replacement: closest };
+  const quickFix = suggestionFix(closest, { from: at.from, to: at.from + key.length });
   return fail({ at, text: `${problem} Did you mean “${closest}”?`, quickFix });
 }
 

@@ -4,7 +4,7 @@ import { failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import { isSelfHosted, writersOf } from "../node-queries.ts";
 import { copiesOf } from "../proxy/targets.ts";
-import { nodeFix } from "../rule-helpers.ts";
+import { actionTitle } from "../rule-helpers.ts";
 
 interface StoreWithPrimary {
   readonly failureDetectionMs: number;
@@ -89,7 +89,7 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
           ? "Send its reads to the primary."
           : "Restart the primary, or restore the latest backup to a new instance.",
         prevention: `Add a standby in another zone. Failover takes about ${formatDurationMs(failoverMs)}.`,
-        fix: { ...nodeFix(`${action} ${name}`, node, { standbys: 1 }), action },
+        fix: { ...actionTitle(action, name), edit: { nodeSettings: { [node.id]: { standbys: 1 } } } },
       };
     }
     return {

@@ -4,7 +4,7 @@ import { formatAvailability } from "#src/core/util/format.ts";
 import { downtimeMinutes } from "../failure-impact.ts";
 import type { Finding } from "../failure-rule.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
-import { formatDowntime } from "../rule-helpers.ts";
+import { actionTitle, formatDowntime } from "../rule-helpers.ts";
 import { singlePointRule } from "../single-point.ts";
 import { callPathsTo, hasBreaker } from "./call-path.ts";
 
@@ -68,8 +68,7 @@ function fallbackProvider({ id, name, kind, definition, callers }: NodeFacts): P
   });
   return {
     fix: {
-      title: `Add a fallback provider for ${name}`,
-      action: "Add a fallback provider for",
+      ...actionTitle("Add a fallback provider for", name),
       edit: { newNodes: [provider], newEdges },
     },
   };

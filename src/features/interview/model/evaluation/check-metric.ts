@@ -57,10 +57,8 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
     const busiest = scenario.report.nodes.find(
       ({ id, demandUtilization }) => sourceIds.includes(id) && demandUtilization === value,
     );
-    const found = base.found.replace(
-      "The busiest component",
-      (text) => `${text}, ${nodeName(analyzed.design, busiest?.id ?? "")},`,
-    );
+    const found =
+      name + describeMetricValue(test, value, scenario.report, nodeName(analyzed.design, busiest?.id ?? ""));
     return {
       ...base,
       found,
@@ -113,7 +111,7 @@ function checkVisits(test: TestOfType<"figure">, analyzed: AnalyzedDesign, base:
     ...base,
     found: isEveryRequest
       ? `${name}: every request reaches ${visited}`
-      : base.found.replace("calls it", () => `calls ${visited}`),
+      : `${name}: ${describeMetricValue(test, base.value ?? null, analyzed.report, visited)}`,
   };
 }
 

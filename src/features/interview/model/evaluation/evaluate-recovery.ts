@@ -55,7 +55,7 @@ export function evaluateRecovery(
   const lost = holds ? findLostResult(analyzed) : null;
   if (lost?.at.some((node) => targetsOf(effects).includes(node))) return { ...lost, ...shown };
   const failure = { curveball, effects };
-  const reason = holds || found.includes("can't take over") ? null : explainAddition(analyzed.design, failure, path);
+  const reason = holds || solved.hasUnfitStandby ? null : explainAddition(analyzed.design, failure, path);
   return { holds, found: joinNonEmpty([found, reason], ". "), advice: listFixes(analyzed, failure, impact), ...shown };
 }
 

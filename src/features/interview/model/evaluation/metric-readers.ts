@@ -23,7 +23,7 @@ interface MetricReading {
 interface MetricReader {
   readonly unit: MetricUnit;
   /** Describes the metric's value in words. For a journey's metric, the caller prefixes the journey name. */
-  readonly describe: (amount: string) => string;
+  readonly describe: (amount: string, component?: string) => string;
   readonly read: (analyzed: AnalyzedDesign, journey: string | undefined, patterns: readonly string[]) => MetricReading;
 }
 
@@ -116,7 +116,8 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
     }),
   },
   visits: {
-    describe: (visits) => `a request calls it ${visits === "1" ? "once" : `${visits} times`} on average`,
+    describe: (visits, component = "it") =>
+      `a request calls ${component} ${visits === "1" ? "once" : `${visits} times`} on average`,
     unit: "number",
     read: (analyzed, id, patterns) => {
       const journey = itemById(analyzed.report.journeys, id);
@@ -135,7 +136,8 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
     },
   },
   utilization: nodeMetric(
-    (percentage) => `The busiest component is at ${percentage} utilization`,
+    (percentage, name) =>
+      `The busiest component${name === undefined ? "" : `, ${name},`} is at ${percentage} utilization`,
     "utilization",
     (node) => (node.capacityPerSecond === null ? undefined : node.demandUtilization),
   ),
@@ -167,8 +169,14 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
   ),
 };
 
-export function describeMetricValue(test: TestOfType<"figure">, value: number | null, report: AnalysisReport): string {
-  const { describe, unit } = metricReaders[test.figure];
+export function describeMetricValue(
+  test: TestOfType<"figure">,
+  value: number | null,
+  report: AnalysisReport,
+  component?: string,
+): string {
+  const { unit } = metricReaders[test.figure];
+  const describe = (amount: string): string => metricReaders[test.figure].describe(amount, component);
   if (value === null) return describe("unknown");
   if (value === Number.POSITIVE_INFINITY) return describe("unlimited");
   const bound = test.atMost ?? test.atLeast ?? 0;

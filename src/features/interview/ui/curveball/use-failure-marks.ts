@@ -16,9 +16,11 @@ export function useRecovery(curveballId: string | undefined): Recovery | null {
 }
 
 function markCause({ type, target, amount }: ScenarioEffect): AnswerMark[] {
-  const outage = type === "down" && amount ? `${amount} down` : "Down";
-  const label = type === "slow" ? "Slow" : type === "cold" ? "Empty" : outage;
-  return target === undefined ? [] : [{ node: target, label, role: "cause", utilization: null }];
+  if (target === undefined) return [];
+  const mark = { node: target, role: "cause", utilization: null } as const;
+  if (type === "slow" || type === "cold") return [{ ...mark, label: type === "slow" ? "Slow" : "Empty" }];
+  if (type === "down" && amount) return [{ ...mark, label: `${amount} down` }];
+  return [{ ...mark, label: "Down", state: "down" }];
 }
 
 /** Marks the failed component on the canvas, and the consequences once the candidate has predicted them. */

@@ -113,7 +113,9 @@ function markConsequence({ design, effects, consequence }: SolvedFailure): reado
       .filter(({ node }) => !effects.some(({ target }) => target === node))
       .map(({ node }) => mark(node, "Backlog", "affected")),
     ...saturated.map(({ node, utilization, blockedBy }) =>
-      blockedBy ? mark(node, "Blocked", "affected", utilization) : markLoad(node, utilization, "cause"),
+      blockedBy
+        ? { ...mark(node, "Blocked", "affected", utilization), state: "blocked" as const }
+        : markLoad(node, utilization, "cause"),
     ),
   ];
 }

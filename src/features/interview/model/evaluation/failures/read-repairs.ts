@@ -29,6 +29,8 @@ export interface RepairedDesign {
   readonly analysis: PreparedAnalysis;
   /** Sentences that say what the reading assumed, and which standbys it left out. */
   readonly notes: readonly string[];
+  /** Set if a note says why a standby can't take over. */
+  readonly hasUnfitStandby?: true;
 }
 
 /** A call to the failed component, and another connection from its caller. */
@@ -112,7 +114,11 @@ export function readRepairs(
   const pruned = unfit.map(({ other }) => other).reduce(withoutEdge, base);
   // A sketch has entities only for its fallbacks, and they can change which stores a journey calls.
   const rest = read(fit, fit.length === 0 && analyzed.sketch !== null ? withEntities(pruned, []) : pruned);
-  return { ...rest, notes: [...rest.notes, ...unique(unfit.flatMap((one) => gapOf(one) ?? []))] };
+  return {
+    ...rest,
+    hasUnfitStandby: true,
+    notes: [...rest.notes, ...unique(unfit.flatMap((one) => gapOf(one) ?? []))],
+  };
 }
 
 /** A router's fallback backs all of its targets. */
