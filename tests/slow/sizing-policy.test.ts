@@ -207,7 +207,9 @@ describe("every feature recommends the same count", () => {
       for (const { id, guessed } of sized.nodes.values()) {
         if (guessed?.["instances"] !== autoSizeRule) continue;
         const [count, label] = [countIn(sized, id), `${id} in ${seed}`];
-        const outages = report.risks.filter(({ nodes, title }) => nodes[0] === id && /overloads the rest/.test(title));
+        const outages = report.risks.filter(
+          ({ nodes, rule }) => nodes[0] === id && rule === "structure.survivors-overloaded",
+        );
         expect.soft(outages, label).toEqual([]);
         if (count <= 2) continue;
         const small = updateNode(sized, id, { instances: 2 });

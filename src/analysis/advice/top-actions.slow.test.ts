@@ -78,7 +78,11 @@ test("combines the same fix for two components if only both meet the availabilit
   const [first, ...others] = topActions(stateOf(design));
   expect(first?.title).toBe("Add a standby to orders and users");
   expect(first?.benefit).toMatch(/^Meets its SLO\. Availability of Browse rises from 99\.95\d*% to 99\.99\d*%$/);
-  expect(others.filter(({ title }) => title.includes("standby"))).toEqual([]);
+  expect(
+    others
+      .flatMap(({ edits }) => edits.flatMap(({ nodeSettings = {} }) => Object.values(nodeSettings)))
+      .filter((settings) => "standbys" in settings),
+  ).toEqual([]);
 });
 
 test("names the slow component if no edit can meet a latency SLO", () => {

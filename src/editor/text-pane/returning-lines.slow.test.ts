@@ -9,6 +9,7 @@ import { indexById, mapValues } from "#src/core/util/collections.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
+import { restoredNote } from "#src/io/live-text/restore-items.ts";
 import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { testPng } from "#tests/support/design/sample-images.ts";
@@ -182,7 +183,7 @@ test.each(cases)("proposals of $id that leave return whole, unless they were acc
     const { problems } = document.setText(
       `${showText(document.design()).text}\nproposal "${accepted}" { + yak (service) }`,
     );
-    expect(problems.filter(({ text }) => text.startsWith("Restored"))).toEqual([]);
+    expect(problems.filter(({ text }) => text === restoredNote)).toEqual([]);
     expect(document.design().proposals.has(accepted)).toBe(true);
     await document.close();
   }

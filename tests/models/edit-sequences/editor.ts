@@ -62,7 +62,8 @@ export class Editor {
     this.system = system;
     this.session = openEditableSession(design).session;
     this.session.store.subscribe((state, before) => {
-      if (state.notice && state.notice !== before.notice) this.report(state.notice.text);
+      // A notice with a topic follows an edit that worked, so it doesn't tell the user that a fact was dropped.
+      if (state.notice && state.notice !== before.notice && !state.notice.topic) this.report(state.notice.text);
     });
     // A row can be missing from the table for now, so such a step gets more tries at the end.
     let left = plan;
@@ -112,8 +113,7 @@ export class Editor {
   }
 
   private report(message: string | null): void {
-    // These notices follow edits that work, so they don't tell the user that a fact was dropped.
-    if (message !== null && !/^(?:Set the route of|The guess for)/.test(message)) this.pendingMessages.push(message);
+    if (message !== null) this.pendingMessages.push(message);
   }
 
   /** Returns the IDs of the table's rows that have traffic. */

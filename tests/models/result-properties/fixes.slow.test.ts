@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { formatActionCost } from "#src/analysis/advice/lead-fix.ts";
+import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
 import { mostThrottledOf } from "#src/analysis/metrics/text/format-verdict.ts";
 import { leadSentence, overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { answerWithEdits } from "#src/api/answer-with-edits.ts";
@@ -10,6 +11,7 @@ import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatUtilization, inSentence } from "#src/core/util/format.ts";
+import { required } from "#src/core/util/required.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize, range } from "../../support/sample-size.ts";
 import { sketchFrom } from "../../support/sketches.ts";
@@ -20,24 +22,25 @@ function* brokenPromises(design: Design, load: number): Generator<string> {
   const state = solveWithoutRisks(design, { load }, { pathsOf: [] });
   const before = state.report;
   const { text, fixes, edits } = answerWithEdits(state, before);
+  const found = leadFixes(state, before);
   // A headline about an SLO has no component of its own.
   const node = leadSentence(design, before).node ?? overloadedComponents(before)[0] ?? mostThrottledOf(before)?.id;
   if (before.verdict.overloaded && fixes.length === 0) yield `no fix for: ${text}`;
   for (const [index, fix] of fixes.entries()) {
     const edit = edits[index] ?? "";
-    const withoutExclusion = fix.replace(/ \([^()]* not priced\)/, "");
-    const isPriced = /\/month\.|no added cost\./.test(withoutExclusion);
+    const lead = required(found[index], "fix");
     if (edit === "") continue;
     const after = variantOf(editDesign(design, { text: edit }).design, load);
     const monthlyCost = Number(after.cost().monthlyTotal) - Number(before.cost.monthlyTotal);
-    const price = isPriced ? inSentence(formatActionCost({ monthlyCost })) : "cost unknown";
-    if (!withoutExclusion.includes(`, ${price}.`)) yield `${price}: ${fix}`;
+    const price = inSentence(formatActionCost(lead.monthlyCost === null ? lead : { ...lead, monthlyCost }));
+    if (!fix.includes(`, ${price}.`)) yield `${price}: ${fix}`;
     if (/^Request (?:(?! and ).)*, saves /.test(fix)) yield `a quota saves money: ${fix}`;
     if (after.loads().some(isOverloaded) !== fix.includes("Still overloaded")) yield `wrong about overloads: ${fix}`;
+    if (!lead.isRelief) continue;
     const [, promised] = /: (\S+) utilization\b/.exec(fix) ?? [];
     const cause = withReplicaLoads(after.loads()).find(({ id }) => id === node);
     const actual = formatUtilization(cause?.demandUtilization);
-    if (promised !== undefined && promised !== actual) yield `${actual}: ${fix}`;
+    if (promised !== actual) yield `${actual}: ${fix}`;
   }
 }
 

@@ -66,7 +66,8 @@ test.each([
     for (const tile of [tiles.throughput, tiles.latency, tiles.availability]) {
       if (tile.label === "Saturates at") continue;
       const cell = shown.find((each) => JSON.stringify(each?.metric) === JSON.stringify(tile.metric));
-      const text = tile.label === "Failed requests" ? cellsOf(comparison, tile.label)[column]?.text : cell?.text;
+      const text =
+        tile.metric?.figure === "failedFraction" ? cellsOf(comparison, tile.label)[column]?.text : cell?.text;
       expect(text, tile.label).toContain(tile.value);
     }
     // The comparison can show more digits of a cost than its tile does.
