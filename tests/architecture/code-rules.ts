@@ -97,6 +97,27 @@ function findInjectionSink(node: SyntaxNode): string | null {
   return isHtmlAttribute ? "this attribute parses text as HTML" : null;
 }
 
+const searchMethods = /^(?:startsWith|endsWith|includes|indexOf|replace|replaceAll|split|match|matchAll)$/;
+const sentenceFields = /(?:^|\.)(?:message|reason|impact|prevention|found|(?:accuracy|exactness)\.model)$/;
+/** Elsewhere, a title or a text is often the user's. */
+const findingFolders = /^src\/analysis\/(?:advice|comparison|risks)\//;
+
+/** Finds a search for words in a sentence that Plimsoll wrote. Searches for punctuation are fine. */
+function findWordingSearch(node: SyntaxNode, path: string): string | null {
+  const callee = node.type === "CallExpression" ? nodeAt(node, "callee") : null;
+  if (callee?.type !== "MemberExpression") return null;
+  const method = dottedName(nodeAt(callee, "property")) ?? "";
+  const isRegexCall = method === "test" || method === "exec";
+  if (!isRegexCall && !searchMethods.test(method)) return null;
+  const argument = nodesAt(node, "arguments")[0] ?? null;
+  const pattern = isRegexCall ? nodeAt(callee, "object") : argument;
+  const field = dottedName(isRegexCall ? argument : nodeAt(callee, "object")) ?? "";
+  const isFindingText = findingFolders.test(path) && /(?:^|\.)(?:title|text)$/.test(field);
+  if (pattern?.type !== "Literal" || !(isFindingText || sentenceFields.test(field))) return null;
+  const hasText = /[a-z]{2}|[A-Z]/.test(String(pattern["value"]).replace(/\\.|\[.*?\]/g, ""));
+  return hasText ? `this depends on the wording of ${field}; use a field` : null;
+}
+
 const testModifier = /^(?:it|test|describe|suite|bench)(?:\.\w+)*\.(?:only|skip|todo|fails|fixme|skipIf|runIf)$/;
 const testModifierAliases = new Set(["fit", "fdescribe", "xit", "xtest", "xdescribe"]);
 
@@ -146,6 +167,12 @@ function checkLines(find: (line: string) => string | null): CodeRule["check"] {
 export const codeRules: readonly CodeRule[] = [
   { name: "has deterministic pure layers", appliesTo: isPure, check: checkNodes(findImpurity) },
   { name: "has no injection sinks", appliesTo: isProductCode, check: checkNodes(findInjectionSink) },
+  {
+    name: "doesn't search its own sentences",
+    // The importers parse the text of other tools.
+    appliesTo: (path) => isProductCode(path) && !isTest(path) && !/^src\/io\/(?:formats|load-tests)\//.test(path),
+    check: (path, text) => checkNodes((node) => findWordingSearch(node, path))(path, text),
+  },
   { name: "has no skipped or focused tests", appliesTo: isCode, check: checkNodes(findDisabledTest) },
   { name: "has no task comments", appliesTo: isCode, check: findTaskComments },
   {
