@@ -222,8 +222,8 @@ describe("in a simulation", () => {
 
 test.each([
   [{ role: "cause", label: "125% util", utilization: 1.25 }, "over", "125% util"],
-  [{ role: "cause", label: "Down", utilization: null }, "down", "Down"],
-  [{ role: "affected", label: "Blocked", utilization: 1 }, "near", "Blocked"],
+  [{ role: "cause", label: "Down", state: "down", utilization: null }, "down", "Down"],
+  [{ role: "affected", label: "Blocked", state: "blocked", utilization: 1 }, "near", "Blocked"],
   [{ role: "changed", label: "DynamoDB", utilization: 0.2 }, "ok", "DynamoDB"],
   [{ role: null, label: "80% util", utilization: 0.8 }, "ok", undefined],
 ] as const)("a card shows the mark %j", (mark, state, text) => {

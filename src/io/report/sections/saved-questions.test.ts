@@ -38,7 +38,7 @@ test("a question's view names the question and shows its marks", () => {
   const context = withQuestions(1);
   const node = [...base.design.nodes.keys()].at(-1) ?? "";
   const views = new Map([["view", { id: "view", members: [node], scenario: "q0" }]]);
-  const marks = [{ node, role: "cause", label: "Down", utilization: null }] as const;
+  const marks = [{ node, role: "cause", label: "Down", state: "down", utilization: null }] as const;
   const answers = new Map([["q0", succeed({ ...answer, marks })]]);
   expect(JSON.stringify(buildViewSections({ ...context, design: { ...context.design, views }, answers }))).toMatch(
     /What if: Traffic spikes 8×.*>Down</,
