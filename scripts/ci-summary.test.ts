@@ -50,6 +50,19 @@ test("ci-summary prints the ten slowest files and every step before the total co
   expect(code).toBe(0);
 });
 
+test("ci-summary lists the files that missed the deadline, and still passes", async () => {
+  const e2e = { name: "e2e", passed: 0, failed: 0, seconds: 0, unfinishedFiles: ["y.spec.ts", "a.spec.ts"] };
+  const { code, lines } = await summarize([unit, e2e]);
+  expect(lines.slice(-5)).toEqual([
+    "Files that didn't run, or didn't finish, by the deadline: 2",
+    "y.spec.ts",
+    "a.spec.ts",
+    "Every step passed.",
+    "7 passed, 0 failed",
+  ]);
+  expect(code).toBe(0);
+});
+
 test("ci-summary fails and names the step if a test failed", async () => {
   const { code, lines } = await summarize([unit, { name: "e2e", passed: 1, failed: 2, seconds: 1 }], 1);
   expect([code, ...lines.slice(-2)]).toEqual([1, "Failed: e2e.", "8 passed, 2 failed"]);

@@ -1,7 +1,7 @@
 import { buildStep, changedMetricsSteps, lintStep, typeSteps, unusedCodeStep } from "./check-steps.mjs";
 import { crossBrowserSteps } from "./cross-browser-steps.mjs";
 import { isE2eTest, listTestFiles } from "./test-files.mjs";
-import { affectedTestsStep, e2eSteps, rotatingE2eSteps, vitestSteps } from "./test-steps.mjs";
+import { affectedTestsStep, ciE2eSteps, e2eSteps, vitestSteps } from "./test-steps.mjs";
 
 /** @typedef {import("./steps.mjs").Step} Step */
 /** @typedef {import("./test-steps.mjs").Selection} Selection */
@@ -17,7 +17,7 @@ const wholeProjectTasks = {
   build: () => [buildStep],
   lint: () => [lintStep, unusedCodeStep],
   typecheck: () => typeSteps,
-  "test:rotation": () => [...vitestSteps(slowTests), ...rotatingE2eSteps(slowTests)],
+  "test:ci": () => [...vitestSteps(slowTests), ...ciE2eSteps(slowTests, readDeadlineMs())],
   check: () => [...typeSteps, lintStep, affectedTestsStep, ...changedMetricsSteps(), buildStep, ...e2eSteps(fastTests)],
 };
 
@@ -82,6 +82,13 @@ function checkFilter(task, filter) {
     throw new Error(`No test file has "${filter}" in its path. Pass part of a file name, such as "what-if".`);
   if (task === "test:e2e" && !files.some(isE2eTest))
     throw new Error(`No e2e file has "${filter}" in its path. Run other tests with "npm test -- ${filter}".`);
+}
+
+/** @returns {number} */
+function readDeadlineMs() {
+  const seconds = Number(process.env["PLIMSOLL_E2E_DEADLINE"]);
+  if (seconds > 0) return seconds * 1000;
+  throw new Error('"test:ci" needs a deadline. Set PLIMSOLL_E2E_DEADLINE to a Unix time in seconds, or run .ci/run.');
 }
 
 /** @param {string} shard */

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { planTask } from "./plan-task.mjs";
 import { root } from "./processes.mjs";
 
@@ -20,6 +20,18 @@ test.each([
 test("only a whole run of prove includes other browsers", () => {
   expect(stepNames("prove")).toContain("core flow in Firefox");
   expect(stepNames("prove", [], "1/6")).toEqual(["unit and model tests at full size", "e2e tests at full size"]);
+});
+
+test("CI runs the slow Vitest files, the essential e2e files, and then the others, and requires a deadline", () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("PLIMSOLL_E2E_DEADLINE", "1");
+  expect(stepNames("test:ci")).toEqual([
+    "slow unit and model tests",
+    "slow e2e tests in the essential files",
+    "slow e2e tests in the other files",
+  ]);
+  vi.stubEnv("PLIMSOLL_E2E_DEADLINE", undefined);
+  expect(() => stepNames("test:ci")).toThrow("needs a deadline");
 });
 
 test("rejects arguments that would be ignored", () => {

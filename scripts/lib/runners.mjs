@@ -52,11 +52,38 @@ export function testWithVitest(args, { env = {}, mayBeEmpty = false } = {}) {
  * @returns {Promise<StepResult>}
  */
 export function testWithPlaywright(args, env = {}) {
-  return runTests(parsePlaywrightReport, false, (file) =>
-    runNode(resolveBin("@playwright/test", "playwright"), ["test", ...args, "--reporter=list,json"], {
-      env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file },
-    }),
+  return runTests(parsePlaywrightReport, false, (file) => runPlaywright(args, env, file));
+}
+
+/**
+ * Runs Playwright files for a limited time. A test that doesn't finish in time neither passes nor fails.
+ *
+ * @param {number} timeLimitMs
+ * @param {readonly string[]} files
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} [env]
+ * @returns {Promise<StepResult>}
+ */
+export function testWithPlaywrightFor(timeLimitMs, files, args, env = {}) {
+  // A tag filter can exclude every test of a small batch.
+  const allArgs = [...args, `--global-timeout=${timeLimitMs}`, "--pass-with-no-tests", ...files];
+  return runTests(
+    (json) => parsePlaywrightReport(json, files),
+    true,
+    (file) => runPlaywright(allArgs, env, file),
   );
+}
+
+/**
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ * @param {string} reportFile
+ * @returns {Promise<{ code: number }>}
+ */
+function runPlaywright(args, env, reportFile) {
+  return runNode(resolveBin("@playwright/test", "playwright"), ["test", ...args, "--reporter=list,json"], {
+    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: reportFile },
+  });
 }
 
 /**
@@ -75,7 +102,9 @@ async function runTests(parseReport, mayBeEmpty, start) {
     const result = parseReport(readFileSync(file, "utf8"));
     const isEmpty = result.passed + result.failed === 0 && !mayBeEmpty;
     if (isEmpty) console.error("No test ran.");
-    return result.failed === 0 && (code !== 0 || isEmpty) ? { ...result, failed: 1 } : result;
+    // Playwright also exits with an error if it stops at its time limit.
+    const hasCrashed = code !== 0 && result.unfinishedFiles === undefined;
+    return result.failed === 0 && (hasCrashed || isEmpty) ? { ...result, failed: 1 } : result;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

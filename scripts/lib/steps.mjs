@@ -6,6 +6,7 @@ import { appendFileSync } from "node:fs";
  * @property {number} failed
  * @property {Record<string, number>} [secondsByFile] time spent in each test file
  * @property {readonly string[]} [warnings] repeated at the end of the run
+ * @property {readonly string[]} [unfinishedFiles] files with a test that the deadline stopped or kept from starting
  */
 
 /** @typedef {{ name: string, run: () => Promise<StepResult> }} Step */
@@ -47,7 +48,12 @@ export function formatOutcome(records) {
   const failed = records.reduce((sum, record) => sum + record.failed, 0);
   if (passed + failed === 0) return { text: "Failed: nothing ran.\n0 passed, 1 failed", exitStatus: 1 };
   const failedSteps = records.filter((record) => record.failed > 0).map(({ name }) => name);
+  const unfinished = records.flatMap(({ unfinishedFiles = [] }) => unfinishedFiles);
   const lines = [
+    ...(unfinished.length > 0
+      ? [`Files that didn't run, or didn't finish, by the deadline: ${unfinished.length}`]
+      : []),
+    ...unfinished.map((file) => `  ${file}`),
     ...records.flatMap(({ warnings = [] }) => warnings.map((warning) => `Warning: ${warning}`)),
     failed === 0 ? "Every step passed." : `Failed: ${failedSteps.join("; ")}.`,
     `${passed} passed, ${failed} failed`,

@@ -1,7 +1,8 @@
-import { currentTurn, filesOfTurn } from "./e2e-rotation.mjs";
+import { basename } from "node:path";
+import { essentialFiles, planBatches, readCommitHash, runUntilDeadline } from "./e2e-schedule.mjs";
 import { hasRedis } from "./has-redis.mjs";
 import { findMergeBase } from "./merge-base.mjs";
-import { testWithPlaywright, testWithVitest } from "./runners.mjs";
+import { testWithPlaywright, testWithPlaywrightFor, testWithVitest } from "./runners.mjs";
 import { isE2eTest, listTestFiles } from "./test-files.mjs";
 
 /** @typedef {import("./steps.mjs").Step} Step */
@@ -48,13 +49,32 @@ export function e2eSteps(selection) {
 
 /**
  * @param {Selection} selection
- * @returns {Step[]} the e2e step, limited to the files whose turn it is
+ * @param {number} deadlineMs
+ * @returns {Step[]} the essential e2e files, and then the others until the deadline
  */
-export function rotatingE2eSteps(selection) {
-  const files = listTestFiles().filter(isE2eTest);
-  const due = filesOfTurn(files, currentTurn());
-  const steps = e2eSteps({ ...selection, filters: due });
-  return steps.map((step) => ({ ...step, name: `${step.name} in ${due.length} of ${files.length} files` }));
+export function ciE2eSteps(selection, deadlineMs) {
+  const essentialSteps = e2eSteps({ ...selection, filters: essentialFiles });
+  const batches = planBatches(listTestFiles().filter(isE2eTest), readCommitHash());
+  return [
+    ...essentialSteps.map((step) => ({ ...step, name: `${step.name} in the essential files` })),
+    {
+      name: `${stepName("e2e tests", selection)} in the other files`,
+      run: () => runUntilDeadline(batches, deadlineMs, (files, limitMs) => runE2eBatch(files, limitMs, selection)),
+    },
+  ];
+}
+
+/**
+ * @param {readonly string[]} files
+ * @param {number} timeLimitMs
+ * @param {Selection} selection
+ * @returns {Promise<import("./steps.mjs").StepResult>}
+ */
+function runE2eBatch(files, timeLimitMs, selection) {
+  // Playwright empties its output folder, which would delete the screenshots of earlier failures.
+  const output = `--output=test-results/from-${basename(files[0] ?? "", ".spec.ts")}`;
+  const args = ["-c", "tests/e2e", ...tagArgs[selection.tier], output];
+  return testWithPlaywrightFor(timeLimitMs, files, args, runnerEnv(selection));
 }
 
 /**
