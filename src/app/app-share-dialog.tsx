@@ -6,7 +6,7 @@ import { collaborateTab } from "#src/features/collaboration/ui/collaborate-tab.t
 import { inviterSlice } from "#src/features/collaboration/ui/collaboration-slice.ts";
 
 /** Adds the collaboration tab. This is a separate module so that the tab loads in the dialog's lazy chunk. */
-export function AppShareDialog({ initialTab }: { readonly initialTab: ShareTabId | "best" }): ReactElement {
+export function AppShareDialog({ initialTab }: { readonly initialTab: ShareTabId }): ReactElement {
   const canInvite = useUi(inviterSlice, (inviter) => inviter !== null);
   return <ShareDialog initialTab={initialTab} extraTabs={canInvite ? [collaborateTab] : []} />;
 }

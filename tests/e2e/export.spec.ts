@@ -63,7 +63,6 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   expect(png1x.bytes.includes("plimsoll-design")).toBe(true);
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByRole("tab", { name: /^Image/ }).click();
   const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
   await page.getByRole("radio", { name: "White" }).check({ force: true });
   const white = await inspectPng(page, (await download("Download PNG")).bytes.toString("base64"));

@@ -37,6 +37,7 @@ async function openShareTab(page: Page, tab: string): Promise<void> {
   await openTemplate(page, title);
   await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   await press(page, "Share");
+  await expect(page.getByRole("tab", { selected: true })).toHaveText(/^Image/);
   await page.getByRole("tab", { name: new RegExp(`^${tab}`) }).click();
 }
 
@@ -96,6 +97,9 @@ test("the print view matches the HTML report and prints as text", async ({ page 
     Object.assign(window, { print: () => document.body.setAttribute("data-printed", document.title) }),
   );
   await openShareTab(page, "Report");
+  await expect(page.getByRole("button", { name: "Download HTML" })).toBeInViewport();
+  await expect(page.getByRole("dialog").getByRole("textbox")).toHaveCount(0);
+  await press(page, "Status, authors, and goals");
   await page.getByLabel("Authors").fill("Ada,Grace");
   await page.getByLabel("Goals", { exact: true }).fill("Fast <b>reads</b>\n\nNo lost writes");
   await press(page, "Print or save as PDF");
@@ -154,7 +158,7 @@ test("the HTML report opens from disk, makes no network requests, and works by k
 }, info) => {
   await openShareTab(page, "Report");
   await page.getByRole("switch", { name: "Full report" }).check();
-  await expect(page.getByText("All fields are optional and are saved with the design.")).toBeVisible({
+  await expect(page.getByText("The report is ready.")).toBeVisible({
     timeout: 40_000,
   });
   const { bytes } = await captureDownload(page, () => press(page, "Download HTML"));

@@ -20,7 +20,6 @@ async function centerOf(locator: Locator) {
 async function expectExports(page: Page, words: readonly string[]): Promise<string> {
   await page.screenshot({ path: test.info().outputPath("canvas.png") });
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByRole("tab", { name: /^Image/ }).click();
   const download = async (format: string) => {
     const button = page.getByRole("button", { name: `Download ${format}` });
     const { bytes } = await captureDownload(page, () => button.click());

@@ -36,7 +36,7 @@ export function exportActions(session: Session): readonly Action[] {
     run: () => void showOutcome(copy(session)),
   });
 
-  const shareAction = (tab: ShareTabId | "best", name: string, keywords: readonly string[]): Action => ({
+  const shareAction = (tab: ShareTabId, name: string, keywords: readonly string[]): Action => ({
     id: `share-${tab}`,
     name,
     group: "design",
@@ -63,7 +63,7 @@ export function exportActions(session: Session): readonly Action[] {
   });
 
   return [
-    shareAction("best", "Share", ["export", "send", "authors", "goals"]),
+    { ...shareAction("picture", "Share", ["export", "send", "authors", "goals"]), id: "share-best" },
     shareAction("link", "Share link", ["address", "URL", "embed"]),
     shareAction("picture", "Image export options", [
       "image theme",

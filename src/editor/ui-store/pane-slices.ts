@@ -53,9 +53,9 @@ export function showDrill(session: Session, view: DrillView | null): void {
 
 export type ShareTabId = "link" | "together" | "picture" | "report" | "file" | "tools";
 
-/** The tab that the share dialog opens on. "best" lets the dialog choose, and null closes it. */
-export const shareDialogSlice = defineNullableSlice<ShareTabId | "best">();
+/** The tab that the share dialog opens on. Null closes it. */
+export const shareDialogSlice = defineNullableSlice<ShareTabId>();
 
-export function showShareDialog(session: Session, tab: ShareTabId | "best" | null): void {
+export function showShareDialog(session: Session, tab: ShareTabId | null): void {
   uiStore(session).set(shareDialogSlice, tab);
 }

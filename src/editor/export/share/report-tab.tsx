@@ -3,6 +3,7 @@ import { useStore } from "zustand";
 import { setMetadata } from "#src/core/design/commands/design-commands.ts";
 import type { DesignMetadata } from "#src/core/design/design-metadata.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
+import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { includesProposalsSlice, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -47,30 +48,32 @@ export function ReportTab() {
   const isFull = useStore(preferences, ({ report }) => report.isFull);
   const statusNote = useSession((state) => isReportPending(state, isFull))
     ? "Some results are still being computed."
-    : "All fields are optional and are saved with the design.";
+    : "The report is ready.";
   useEffect(() => startReportAnalyses(session, isFull), [session, isFull]);
   return (
     <>
       <DiagramPreview design={design} stored={stored} withVerdict />
-      <div className={styles["about"]}>
-        {fields.map(({ name, separator, ...labels }) => (
-          <TextField
-            key={name}
-            {...labels}
-            multiline={name === "summary" || separator === "\n"}
-            disabled={isReadOnly}
-            value={[about?.[name] ?? []].flat().join(separator)}
-            onCommit={(text) =>
-              session.run(`Edit ${labels.label.toLowerCase()}`, setMetadata, {
-                [name]:
-                  separator === undefined
-                    ? text
-                    : text.split(separator.charAt(0)).flatMap((entry) => entry.trim() || []),
-              })
-            }
-          />
-        ))}
-      </div>
+      <RiskDisclosure title="Status, authors, and goals">
+        <div className={styles["about"]}>
+          {fields.map(({ name, separator, ...labels }) => (
+            <TextField
+              key={name}
+              {...labels}
+              multiline={name === "summary" || separator === "\n"}
+              disabled={isReadOnly}
+              value={[about?.[name] ?? []].flat().join(separator)}
+              onCommit={(text) =>
+                session.run(`Edit ${labels.label.toLowerCase()}`, setMetadata, {
+                  [name]:
+                    separator === undefined
+                      ? text
+                      : text.split(separator.charAt(0)).flatMap((entry) => entry.trim() || []),
+                })
+              }
+            />
+          ))}
+        </div>
+      </RiskDisclosure>
       <ReportOptions hasFullReport />
       <ShareButtons
         note={isAnalyzed ? statusNote : "The design isn't analyzed yet."}

@@ -6,10 +6,7 @@ import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
-import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
   useAction,
   useDesign,
@@ -87,7 +84,7 @@ export interface ShareTab {
 }
 
 interface ShareDialogProps {
-  readonly initialTab: ShareTabId | "best";
+  readonly initialTab: ShareTabId;
   /** Tabs from features, listed after the built-in ones. */
   readonly extraTabs: readonly ShareTab[];
 }
@@ -112,28 +109,17 @@ const builtInTabs: readonly ShareTab[] = [
   },
 ];
 
-/**
- * Shows one tab for each sharing format. Defaults to the image tab while a sequence is open, or else to the link tab if
- * links work on other machines, or else to the report tab.
- */
+/** Shows one tab for each sharing format. */
 export function ShareDialog({ initialTab, extraTabs }: ShareDialogProps) {
   const session = useSessionCommands();
   const tabs = [...builtInTabs, ...extraTabs];
-  const isSequenceOpen = useUi(isSequenceOpenSlice);
   const proposalId = useSession((state) => state.proposalId);
-  const defaultTab = isSequenceOpen ? "picture" : isLocalhost && readTeamUrl() === "" ? "report" : "link";
-  const selectedTab = initialTab === "best" ? defaultTab : initialTab;
   return (
     <Dialog open onClose={() => showShareDialog(session, null)} title="Share" width="full" actions={<PresentButton />}>
-      <Tabs.Root className={styles["ways"]} orientation="vertical" defaultValue={selectedTab}>
+      <Tabs.Root className={styles["ways"]} orientation="vertical" defaultValue={initialTab}>
         <Tabs.List className={styles["list"]} aria-label="Sharing options">
           {tabs.map(({ id, title, description, Icon }) => (
-            <Tabs.Trigger
-              key={id}
-              value={id}
-              className={styles["way"]}
-              data-autofocus={id === selectedTab || undefined}
-            >
+            <Tabs.Trigger key={id} value={id} className={styles["way"]} data-autofocus={id === initialTab || undefined}>
               <Icon aria-hidden="true" />
               <strong>{title}</strong>
               <span>{description}</span>
