@@ -4,6 +4,7 @@ import { palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { designName } from "#src/core/design/names.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -56,6 +57,6 @@ export async function downloadAnimation(session: Session): Promise<void> {
       reportedStep = step;
     },
   );
-  download(fileName(design.name, "gif"), animation);
+  download(fileName(designName(session.getStored()), "gif"), animation);
   session.notify("info", `Animation exported (${formatBytes(animation.size)}).`);
 }

@@ -1,3 +1,4 @@
+import { designName } from "#src/core/design/names.ts";
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
@@ -40,7 +41,7 @@ function startEmbed(data: string): void {
 }
 
 function showDesign(stored: Design, data: string): void {
-  document.title = stored.name;
+  document.title = designName(stored);
   let shown: Shown = { proposalId: linkedProposalId(data, stored), isExpanded: false };
   const viewId = linkedView(data, proposalImage(stored, shown.proposalId, catalog).design)?.id ?? "";
   const expandButton = createButton("Expand groups", () => void show({ isExpanded: !shown.isExpanded }));
@@ -65,7 +66,7 @@ function showDesign(stored: Design, data: string): void {
 async function render(stored: Design, data: string, viewId: string, shown: Shown): Promise<Rendered> {
   const { proposalId, isExpanded } = shown;
   const { design, changes, caption } = proposalImage(stored, proposalId, catalog);
-  const name = joinNonEmpty([design.name, caption], ". ");
+  const name = joinNonEmpty([designName(stored), caption], ". ");
   const diagram = diagramOf(design, design.views.get(viewId));
   const isSketch = isSketchLink(data, design);
   const [report, logos] = await Promise.all([

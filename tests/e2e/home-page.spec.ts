@@ -1,5 +1,15 @@
 import type { Locator } from "@playwright/test";
-import { componentNode, designName, openTemplate, savedIndicator } from "./support/editor.ts";
+import {
+  captureDownload,
+  componentNode,
+  designName,
+  openHome,
+  openTemplate,
+  renameDesign,
+  runCommand,
+  runCommandWhenAnalyzed,
+  savedIndicator,
+} from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Clicks where an element is drawn, as a user does, even if another element receives the click. */
@@ -41,6 +51,35 @@ test("the home page reopens the last design, shows its max throughput, and start
   await expect(savedIndicator(page)).toBeVisible();
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
+});
+
+test("an unnamed design has the name of its contents in the editor, in exports, and on the home page", async ({
+  page,
+}) => {
+  const name = "Shop API and Redis";
+  const goHome = () => page.getByRole("button", { name: "All designs" }).click();
+  await openHome(page);
+  await page.getByRole("textbox", { name: /^Type components/ }).fill("users 1k/s -> shop api -> redis");
+  await page.keyboard.press("Enter");
+  await expect(designName(page)).toHaveValue(name);
+  await renameDesign(page, "Shop");
+  await expect(page).toHaveTitle("Shop – Plimsoll");
+  await renameDesign(page, "");
+  await expect(page).toHaveTitle(`${name} – Plimsoll`);
+  await expect(componentNode(page, "Redis")).toHaveAccessibleName(/per second/);
+  const svg = await captureDownload(page, () => runCommand(page, "Export as SVG"));
+  expect(svg.name).toBe(`${name}.svg`);
+  expect(svg.bytes.toString()).toContain(`>${name}<`);
+  const report = await captureDownload(page, () => runCommandWhenAnalyzed(page, "Export report as Markdown"));
+  expect(report.name).toBe(`${name}.md`);
+  expect(report.bytes.toString()).not.toContain("Untitled");
+
+  await goHome();
+  await page.getByRole("button", { name: /^Blank canvas/ }).click();
+  await expect(designName(page)).toHaveValue("Untitled design");
+  await goHome();
+  await expect(page.getByRole("link", { name: "All 2 designs" })).toBeVisible();
+  await expect(page.getByRole("link", { name: /^Open / })).toHaveAccessibleName(`Open ${name}`);
 });
 
 test("the home page opens templates from the command palette, sorts designs, and starts each exercise", async ({

@@ -172,7 +172,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await expect(other.getByText("Added 2 designs, 1 interview, and 1 goal.").first()).toBeVisible();
   await dropFile(other, name, bytes);
   await expect(other.getByText(/^Added nothing/).first()).toBeVisible();
-  await other.getByRole("link", { name: "Open Untitled design" }).click();
+  await other.getByRole("link", { name: "Open API" }).click();
   await expect(region(other, "Goal")).toContainText("The design handles 10× peak load");
   await pressButton(other, "All designs");
   await other.getByRole("link", { name: "Practice" }).click();

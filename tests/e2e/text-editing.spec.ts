@@ -32,7 +32,7 @@ test("a name that is still being typed survives a reload", async ({ page }) => {
     await expect(designName(page)).toHaveValue("Links");
     await designName(page).fill("");
     await designName(page).press("Escape");
-    await expect(designName(page)).toHaveValue("Links");
+    await expect(designName(page)).toHaveValue(/Redirect API/);
   });
 });
 

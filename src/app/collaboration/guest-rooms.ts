@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { designName } from "#src/core/design/names.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { type GuestRoom, parseGuestRoom } from "#src/features/collaboration/model/stored-rooms.ts";
 import { addDesign, lock } from "../services.ts";
@@ -31,5 +32,5 @@ export async function claimGuest(own: GuestRoom): Promise<{ readonly room: Guest
 /** Saves the design as the guest last saw it. Returns its ID, or null if the room has no readable design. */
 export async function recoverDesign({ design }: GuestRoom): Promise<string | null> {
   const read = readDesignValue(design, kindDirectory);
-  return read.ok ? addDesign({ ...read.value, name: `${read.value.name.slice(0, 100)} (recovered)` }) : null;
+  return read.ok ? addDesign({ ...read.value, name: `${designName(read.value).slice(0, 100)} (recovered)` }) : null;
 }

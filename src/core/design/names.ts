@@ -1,4 +1,7 @@
-import type { Design, DesignEdge, Endpoint, Entity, Journey, Table } from "./document.ts";
+import { graphemesOf, joinWithAnd } from "#src/core/util/intl-text.ts";
+import { memoize } from "#src/core/util/memoize.ts";
+import type { Design, DesignEdge, DesignNode, Endpoint, Entity, Journey, Table } from "./document.ts";
+import { defaultDesignName } from "./empty-design.ts";
 import { parseRowId, parseZoneId } from "./ids.ts";
 import { limits } from "./limits.ts";
 import { isDerivedId, ownerId } from "./replica-set-id.ts";
@@ -126,4 +129,71 @@ export function nextNodeName(design: Design, title: string): string {
 /** Returns the title, with a number appended if a node already has that name. */
 export function uniqueNodeName(design: Design, title: string): string {
   return unusedName(title, namesIn(design.nodes));
+}
+
+/**
+ * Returns the design's own name, or else a name from its contents, such as "Shop API, Redis, and PostgreSQL". That name
+ * is never stored in the design, so it adds no undo step and collaborators can't conflict over it.
+ */
+export function designName({ name, nodes }: Pick<Design, "name" | "nodes">): string {
+  return name === defaultDesignName ? nameFromNodes(nodes) : name;
+}
+
+/** Gives a view, a proposal, or an export the name of the stored design that it comes from. */
+export function withDesignName(design: Design, stored: Design): Design {
+  return design.name === defaultDesignName ? { ...design, name: designName(stored) } : design;
+}
+
+/** Returns the name to store for typed text. Blank text restores the automatic name. */
+export function toStoredName(typed: string): string {
+  return typed.trim() === "" ? defaultDesignName : typed;
+}
+
+const maxListedNodes = 3;
+const maxAutomaticNameLength = 40;
+
+/** Lists the first nodes of the most descriptive group, so that the name settles early in a drawing. */
+const nameFromNodes = memoize((nodes: Design["nodes"]): string => {
+  const all = [...nodes.values()];
+  const parents = new Set(all.map(({ parent }) => parent));
+  const isMain = ({ id, kind }: DesignNode): boolean => kind !== "client" && !parents.has(id);
+  const named = all.filter((node) => !hasGenericName(node));
+  const groups = [named.filter(isMain), named, all.filter(isMain), all];
+  const best = groups.find((group) => group.length > 0) ?? [];
+  const labels = best.map((node) => recordName(node).replace(/\s+/g, " ").trim());
+  return listWithinLength(labels.filter((label) => label !== "")) || defaultDesignName;
+});
+
+/** Default names that don't match a type's ID. */
+const otherGenericNames = ["plainbox", "publishandsubscribe", "materializedview", "group", "user"];
+
+/** True if the name only repeats the node's type or shape, as "Service 2" and "Database" do. */
+function hasGenericName(node: DesignNode): boolean {
+  const words = withoutNumber(recordName(node)).toLowerCase();
+  const letters = words.replace(/[\s-]+/g, "").replace(/s$/, "");
+  const typeWords = (node.shape ?? node.kind).replace(/s$/, "").split("-");
+  const typeNames = typeWords.map((_, index) => typeWords.slice(index).join(""));
+  return letters === "" || typeNames.includes(letters) || otherGenericNames.includes(letters);
+}
+
+function withoutNumber(name: string): string {
+  return name.replace(/[ -]\d+$/, "");
+}
+
+/** Lists "Redis" and "Redis 2" once, and stops before the first label that doesn't fit. */
+function listWithinLength([first = "", ...others]: readonly string[]): string {
+  const listed = [first];
+  for (const label of others) {
+    if (listed.some((earlier) => withoutNumber(earlier) === withoutNumber(label))) continue;
+    if (listed.length === maxListedNodes || joinWithAnd([...listed, label]).length > maxAutomaticNameLength) break;
+    listed.push(label);
+  }
+  const list = joinWithAnd(listed);
+  if (list.length <= maxAutomaticNameLength) return list;
+  let start = "";
+  for (const char of graphemesOf(list)) {
+    if (start.length + char.length >= maxAutomaticNameLength) break;
+    start += char;
+  }
+  return `${start.trimEnd()}…`;
 }

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
 import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { designName, journeyName, withDesignName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
@@ -128,20 +128,20 @@ async function downloadImages(
     const bytes = await encode(await renderSession(session, subject), subject);
     if (subjects.length === 1)
       return save(
-        exportFileName(diagram, sequence, extension, openProposalName(session)),
+        exportFileName(withDesignName(diagram, session.getStored()), sequence, extension, openProposalName(session)),
         bytes,
         mediaTypes[extension],
       );
     files.push([fileName(`${files.length + 1} ${diagramName(diagram)}`, extension), bytes]);
   }
-  save(fileName(session.getDesign().name, "zip"), zipFiles(files), mediaTypes.zip);
+  save(fileName(designName(session.getStored()), "zip"), zipFiles(files), mediaTypes.zip);
 }
 
 /** Returns the verdict and one line per component, for chats and LLM prompts. */
 export function prepareDescription(state: SessionState): ClipboardExport {
   const context = reportContextOf(state);
   if (context === null) return { data: null, message: "" };
-  const lines = [`${state.design.name}. ${verdictOf(context)}`, ...describeComponents(context)];
+  const lines = [`${designName(state.stored)}. ${verdictOf(context)}`, ...describeComponents(context)];
   return {
     data: { "text/plain": lines.join("\n") },
     message: "Copied a description. For text that reopens as a design, choose Share > Design file.",
@@ -214,7 +214,7 @@ export function renderDiagramSvg(
   if (sequence !== null) {
     const showMetrics =
       shouldShowMetrics(state) && findRow(report?.journeys, sequence.journey)?.flow?.sequence === sequence;
-    return renderJourneySvg(design, sequence, {
+    return renderJourneySvg(withDesignName(design, stored), sequence, {
       theme,
       background,
       title: hasTitle,
@@ -227,10 +227,10 @@ export function renderDiagramSvg(
     });
   }
   const shown = hasJourney ? highlight : null;
-  return renderSvg(diagram, catalog, report, {
+  return renderSvg(withDesignName(diagram, stored), catalog, report, {
     theme,
     background,
-    title: joinNonEmpty([hasTitle && design.name, caption, subtitle], "\n"),
+    title: joinNonEmpty([hasTitle && designName(stored), caption, subtitle], "\n"),
     changes,
     source: stored,
     hasLegend,

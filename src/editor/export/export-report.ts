@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { measuredTargetsOf } from "#src/analysis/calibration/targets.ts";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import { withDesignName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
@@ -82,7 +83,12 @@ export async function printComparison(session: Session): Promise<ExportMessage> 
   const comparing = compareForReport(session);
   const proposed = [...stored.proposals.values()].map((proposal) => applyProposal(stored, proposal).design);
   await loadLogos(stored, ...proposed);
-  const context = { design: stored, catalog, logos: shownLogos(), writtenOn: new Date().toISOString().slice(0, 10) };
+  const context = {
+    design: withDesignName(stored, stored),
+    catalog,
+    logos: shownLogos(),
+    writtenOn: new Date().toISOString().slice(0, 10),
+  };
   const finished = comparing.then((comparisons) => buildProposalReport({ ...context, comparisons }));
   showPrintPage(buildProposalReport(context), finished);
   return "";

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, recordName } from "#src/core/design/names.ts";
+import { journeyName, recordName, withDesignName } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -41,6 +41,7 @@ export function exportFileName(
 
 export function downloadMermaidSequence(session: Session, sequence: JourneySequence): string {
   const text = writeMermaidSequence(session.getDesign(), sequence);
-  download(exportFileName(session.getDesign(), sequence, "mmd"), text, "application/octet-stream");
+  const design = withDesignName(session.getDesign(), session.getStored());
+  download(exportFileName(design, sequence, "mmd"), text, "application/octet-stream");
   return "";
 }

@@ -4,6 +4,7 @@ import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.t
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
+import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
@@ -25,7 +26,7 @@ export function reportContextOf(state: SessionState, isFull = false): ReportCont
   if (report === null) return null;
   const backing = currentResult(state, backingQuery(state, isFull));
   return {
-    design: sizedFor(design, load),
+    design: withDesignName(sizedFor(design, load), state.stored),
     catalog,
     report: withOfferedFixes(report, backing?.suggestedFixes ?? {}),
     actions: backing?.actions,
@@ -52,7 +53,7 @@ export function sharedReportContext(session: Session, isFull: boolean): ReportCo
   return {
     ...context,
     design: includesAll ? context.design : withoutCopiedProposals(context.design),
-    stored,
+    stored: withDesignName(stored, stored),
     proposal: stored.proposals.get(state.proposalId ?? ""),
     scalingPlan: openScalingPlan(session) ?? defaultPlan,
   };

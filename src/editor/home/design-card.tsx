@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { type ShortVerdict, shortVerdict } from "#src/analysis/metrics/text/short-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { toStoredName } from "#src/core/design/names.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
@@ -79,7 +80,7 @@ interface NameFieldProps {
   readonly onEnd: () => void;
 }
 
-/** Renames a design inline on its card. Blank input reverts to the previous name. */
+/** Renames a design inline on its card. Blank input restores the automatic name. */
 function NameField({ name, start, onEnd }: NameFieldProps) {
   const [savedName, setSavedName] = useState(name);
   const [renaming] = useState(start);
@@ -89,12 +90,10 @@ function NameField({ name, start, onEnd }: NameFieldProps) {
     label: "name of the design",
     committedText: savedName,
     commit(text) {
-      if (text.trim() === "") return null;
       setSavedName(text);
-      renaming.write(text);
+      renaming.write(toStoredName(text));
       return null;
     },
-    normalize: (text, before) => text.trim() || before,
     // Close the field only after the save finishes, or the list might briefly show a stale name.
     onLeave: () => void renaming.end().then(onEnd),
   });

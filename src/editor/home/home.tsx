@@ -28,7 +28,7 @@ import { HomeCommandPalette, type QuestionSearch } from "./home-command-palette.
 import { HomeMenu } from "./home-menu.tsx";
 import type { HomePage } from "./home-pages.ts";
 import { QuickAddField } from "./quick-add-field.tsx";
-import { readSortOrder, sortedDesigns } from "./sort-designs.ts";
+import { readSortOrder, recentDesigns, sortedDesigns } from "./sort-designs.ts";
 import { SortMenu } from "./sort-menu.tsx";
 import { StartingPoints } from "./starting-points.tsx";
 import { StorageFooter } from "./storage-footer.tsx";
@@ -56,8 +56,6 @@ interface HomeProps {
   readonly onSnoozeBackup: () => void;
   readonly analyze: Analyze;
 }
-
-const recentCount = 4;
 
 const titles = {
   start: "Design a system. See what breaks first.",
@@ -98,6 +96,7 @@ export function Home(props: HomeProps) {
     (designs ?? []).filter((design) => design.trashedAtMs === null),
     "changed",
   );
+  const recent = recentDesigns(activeDesigns);
   const trashed = (designs ?? []).filter((design) => design.trashedAtMs !== null);
   // Show the templates only after the content above them loads, so that they don't shift during a click.
   const isLoaded = designs !== null || connection !== "open";
@@ -161,9 +160,9 @@ export function Home(props: HomeProps) {
           <section>
             <div className={styles["heading"]}>
               <h2>Recent designs</h2>
-              {activeDesigns.length > recentCount && <a href="#/designs">All {activeDesigns.length} designs</a>}
+              {activeDesigns.length > recent.length && <a href="#/designs">All {activeDesigns.length} designs</a>}
             </div>
-            <DesignList designs={activeDesigns.slice(0, recentCount)} storage={storage} commands={commands} />
+            <DesignList designs={recent} storage={storage} commands={commands} />
           </section>
         )}
         {view === "designs" && (

@@ -1,3 +1,4 @@
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
@@ -20,4 +21,17 @@ export function sortedDesigns(designs: readonly DesignSummary[], order: DesignOr
     const byTime = b.savedAtMs - a.savedAtMs;
     return order === "name" ? byName.compare(a.name, b.name) || byTime : byTime;
   });
+}
+
+const recentCount = 4;
+
+/**
+ * Omits blank canvases that were never edited, unless there's nothing else to list. They stay in the full list, because
+ * one can have edits that failed to save.
+ */
+export function recentDesigns(newestFirst: readonly DesignSummary[]): readonly DesignSummary[] {
+  const used = newestFirst.filter(
+    ({ name, revision, nodeCount }) => name !== defaultDesignName || revision > 1 || nodeCount > 0,
+  );
+  return used.length > 0 ? used.slice(0, recentCount) : newestFirst.slice(0, 1);
 }

@@ -6,6 +6,7 @@ import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { describeUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { designName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -181,8 +182,8 @@ function describeImport({ formats }: SourceSummary, preview: ImportPreview): str
 
 function describeTarget(offer: UpdateOffer, isUpdate: boolean): string {
   if ("refusal" in offer) return `${offer.refusal}, so this import creates a new design.`;
-  if (!isUpdate) return `“${offer.design.name}” doesn't change.`;
-  return `Applies the changes below to “${offer.design.name}”${offer.isShared ? " for everyone in the room" : ""}.`;
+  if (!isUpdate) return `“${designName(offer.design)}” doesn't change.`;
+  return `Applies the changes below to “${designName(offer.design)}”${offer.isShared ? " for everyone in the room" : ""}.`;
 }
 
 const logoNodes: ReadonlyMap<string, DesignNode> = new Map([

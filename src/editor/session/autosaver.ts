@@ -1,5 +1,6 @@
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { designName } from "#src/core/design/names.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { errorMessageOf, succeed } from "#src/core/util/result.ts";
 import type {
@@ -141,7 +142,7 @@ export function createSaver(options: SaverOptions): Saver {
   }
 
   async function saveAsNewRecord(reason: "conflict" | "vanished", design: Design): Promise<StorageError | null> {
-    const name = reason === "conflict" ? `${design.name} (conflicted copy)` : design.name;
+    const name = reason === "conflict" ? `${designName(design)} (conflicted copy)` : design.name;
     const created = await storage.create({ ...design, name }, isStored && readOnly === null ? undefined : designId);
     if (!created.ok) return created.problem;
     if (reason === "conflict" && readOnly !== null) {
@@ -156,7 +157,7 @@ export function createSaver(options: SaverOptions): Saver {
     startedRevision = storedRevision;
     const newHandle = await options.lock.acquire(designId, false);
     if (newHandle !== null) adoptLock(newHandle);
-    options.onMoved(designId, reason, name);
+    options.onMoved(designId, reason, created.value.name);
     return null;
   }
 

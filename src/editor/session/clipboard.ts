@@ -25,7 +25,7 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { numberDuplicateNames } from "#src/core/design/names.ts";
+import { designName, numberDuplicateNames } from "#src/core/design/names.ts";
 import { placeMissing } from "#src/core/design/place-missing.ts";
 import {
   absolutePosition,
@@ -139,7 +139,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
   function pasteWholeDesign(whole: Design): boolean {
     const { name } = current().diagram;
     const taken = { ...whole, name: name === defaultDesignName ? whole.name : name };
-    if (!runOrNotify(`Paste ${whole.name}`, () => succeed(taken), null)) return false;
+    if (!runOrNotify(`Paste ${designName(whole)}`, () => succeed(taken), null)) return false;
     options.layOut();
     return true;
   }
@@ -149,7 +149,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     const exception = omitted.length === 0 ? "" : `, but not its ${joinWithAnd(omitted)}`;
     const { openAsNew } = options;
     const action = openAsNew === undefined ? undefined : { label: "Open as new design", run: () => openAsNew(whole) };
-    notify("info", `Pasted the components and traffic of ${whole.name}${exception}.`, action);
+    notify("info", `Pasted the components and traffic of ${designName(whole)}${exception}.`, action);
   }
 
   /** Notifies the user of pasted journeys and scenarios, which change the results but don't appear on the canvas. */

@@ -2,6 +2,7 @@ import { Code, Gauge, Redo2, Undo2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { designName, toStoredName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
@@ -107,16 +108,15 @@ function HistoryButton({
   );
 }
 
-/** Edits the design's name inline. Blank input reverts to the previous name. */
+/** Edits the design's name inline. Blank input restores the automatic name. */
 function DesignName() {
-  const name = useSession((state) => state.design.name);
+  const name = useSession((state) => designName(state.stored));
   const isReadOnly = useIsReadOnly();
   const { run } = useSessionCommands();
   const textInput = useTextEditing({
     label: "name of the design",
     committedText: name,
-    commit: (text) => (text.trim() === "" ? null : run("Rename design", renameDesign, { name: text })),
-    normalize: (text, before) => text.trim() || before,
+    commit: (text) => run("Rename design", renameDesign, { name: toStoredName(text) }),
   });
   return (
     <input
@@ -124,9 +124,10 @@ function DesignName() {
       className={styles["name"]}
       aria-label="Design name"
       value={textInput.text}
+      placeholder={name}
       readOnly={isReadOnly}
       maxLength={limits.labelLength}
-      size={clamp(textInput.text.length, 8, 40)}
+      size={clamp((textInput.text || name).length, 8, 40)}
       spellCheck={false}
       onKeyDown={(event) => {
         if (isEnterOrEscape(event)) event.currentTarget.blur();

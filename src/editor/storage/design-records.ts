@@ -1,9 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { replaceImagesWithRefs } from "#src/core/design/file/image-refs.ts";
 import { newerReleaseHint } from "#src/core/design/file/newer-release.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { designName } from "#src/core/design/names.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { DesignSummary, StorageResult } from "#src/editor/session/ports.ts";
@@ -44,7 +46,7 @@ export function writeAndCommit(
 }
 
 export function designMetadata(design: Design): Pick<DesignRecord, "name" | "nodeCount" | "edgeCount"> {
-  return { name: design.name, nodeCount: design.nodes.size, edgeCount: design.edges.size };
+  return { name: designName(design), nodeCount: design.nodes.size, edgeCount: design.edges.size };
 }
 
 /** Serializes a design for storage, with image references instead of image data. */
@@ -104,6 +106,13 @@ export function summaryOf(record: Readonly<Record<keyof DesignRecord, unknown>>)
     edgeCount: numberOrZero(edgeCount),
     trashedAtMs: typeof trashedAtMs === "number" ? trashedAtMs : null,
   };
+}
+
+/** An earlier release's record, or one from its backup, can lack the name that its design gets from its contents. */
+export function withAutomaticName(record: DesignRecord, kinds: KindDirectory): DesignRecord {
+  if (record.name !== defaultDesignName || record.nodeCount === 0) return record;
+  const design = parseDesignRecord(record, kinds);
+  return design.ok ? { ...record, name: designName(design.value) } : record;
 }
 
 /** Returns all readable design records. If the bulk read fails, reads them individually and skips any that fail. */

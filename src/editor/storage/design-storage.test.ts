@@ -375,3 +375,14 @@ describe("if the storage quota is exceeded", () => {
     expect(expectOk(await storage.load(id)).design.name).toBe("Safe");
   });
 });
+
+test("lists an unnamed design by its contents, even if its record is from an earlier release", async () => {
+  const browser = newBrowser();
+  const { storage } = openTab(browser);
+  const { id, name } = expectOk(await storage.create(designWith("Untitled design", "cart", "orders")));
+  expect(name).toBe("cart and orders");
+  await (await openRawDatabase(browser)).designs.update(id, { name: "Untitled design" });
+  expect(expectOk(await storage.list())).toMatchObject([{ name: "cart and orders" }]);
+  expect(expectOk(await storage.load(id)).design.name).toBe("Untitled design");
+  expect(expectOk(await storage.duplicate(id)).name).toBe("cart and orders (copy)");
+});

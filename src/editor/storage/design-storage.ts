@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { designName } from "#src/core/design/names.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
@@ -16,6 +17,7 @@ import {
   snapshotOf,
   summaryOf,
   verifyWrite,
+  withAutomaticName,
   writeAndCommit,
 } from "./design-records.ts";
 import { createEditingRecord, putEditingRecord, readEditingRecord } from "./editing-records.ts";
@@ -98,7 +100,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   async function list(): Promise<StorageResult<readonly DesignSummary[]>> {
     const readResult = await connection.read(async (database) => succeed(await listReadableRecords(database)));
     if (!readResult.ok) return readResult;
-    const summaries = readResult.value.map(summaryOf).sort(descending(({ savedAtMs }) => savedAtMs));
+    const records = readResult.value.map((record) => withAutomaticName(record, kinds));
+    const summaries = records.map(summaryOf).sort(descending(({ savedAtMs }) => savedAtMs));
     if (!hasCheckedForMissing) {
       hasCheckedForMissing = true;
       const stored = new Set(idsOf(summaries));
@@ -302,7 +305,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     async duplicate(id) {
       const loaded = await load(id);
       if (!loaded.ok) return loaded;
-      return insert({ ...loaded.value.design, name: `${loaded.value.design.name} (copy)` });
+      return insert({ ...loaded.value.design, name: `${designName(loaded.value.design)} (copy)` });
     },
     trash: (id) => updateRecord(id, (record) => succeed({ ...record, trashedAtMs: clock.nowMs() })),
     restore: (id) => updateRecord(id, (record) => succeed({ ...record, trashedAtMs: null })),

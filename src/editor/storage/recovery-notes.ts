@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { designName } from "#src/core/design/names.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { DesignStorage, LoadedDesign, SaveExtras, StorageError } from "#src/editor/session/ports.ts";
@@ -73,7 +74,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     const written = candidates.find((note) => JSON.stringify(note).length <= maxNoteLength && slots.setLatest(note));
     if (written === undefined) return false;
     claimed.set(id, written);
-    if (baseRevision === 0) neverSaved.add({ id, name: design.name });
+    if (baseRevision === 0) neverSaved.add({ id, name: designName(design) });
     return true;
   }
 
@@ -116,10 +117,10 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     if (await isSaved(id, note, stored)) return slotsOf(id).remove(note);
     const edits = await readNote(id, note);
     if (edits === null) return;
-    const { name } = edits.design;
+    const name = designName(edits.design);
     const created = await storage.create({ ...edits.design, name: `${name.slice(0, 100)} (recovered)` });
     if (created.ok) slotsOf(id).remove(note);
-    options.onRecovered({ id, name: stored.design.name, savedAs: created.ok ? created.value.name : null });
+    options.onRecovered({ id, name: designName(stored.design), savedAs: created.ok ? created.value.name : null });
   }
 
   async function applyNote(id: string, note: RecoveryNote, stored: LoadedDesign): Loaded {

@@ -6,7 +6,7 @@ import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type Box, type BoxesById, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { designName, recordName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
@@ -85,7 +85,7 @@ function diagramSlides(design: Design, boxes: BoxesById): readonly Slide[] {
   const frames = frameSlides(design, boxes);
   if (frames.length > 0) return frames;
   const viewName = design.shown && recordName(design.shown.view);
-  const overview: Slide = { name: viewName ?? design.name, fitIds: [...boxes.keys()], shown: null };
+  const overview: Slide = { name: viewName ?? designName(design), fitIds: [...boxes.keys()], shown: null };
   const journeys = [...design.journeys.values()].filter(({ source }) =>
     [source, ...ancestorsOf(design, source)].some((id) => boxes.has(id)),
   );

@@ -1,5 +1,6 @@
 import { useMemo, useState } from "react";
 import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
+import { designName } from "#src/core/design/names.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
@@ -57,8 +58,8 @@ export function TextExport({
         handlers={{
           Copy: copyHandler(text ?? "", "the text"),
           ...extraHandlers,
-          [`Download .${extension}`]: ({ design }) => {
-            download(fileName(design.name, extension), text ?? "", "application/octet-stream");
+          [`Download .${extension}`]: ({ stored }) => {
+            download(fileName(designName(stored), extension), text ?? "", "application/octet-stream");
             return "";
           },
         }}

@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { usedImageIds } from "#src/core/design/images.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { designName, recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -58,7 +58,7 @@ export function LinkTab() {
   const teamBaseUrl = configuredUrl ?? parseBaseUrl(enteredUrl);
   const baseUrl = teamBaseUrl ?? new URL(".", location.href).href;
   const link = `${baseUrl}${sharedHash}${data}`;
-  const embedCode = `<iframe src="${escapeXml(baseUrl)}embed.html${showLogos.isOn() ? "" : "?logos=off"}#${data}" title="${escapeXml(design.name)}" width="800" height="560" style="border:0"></iframe>`;
+  const embedCode = `<iframe src="${escapeXml(baseUrl)}embed.html${showLogos.isOn() ? "" : "?logos=off"}#${data}" title="${escapeXml(designName(design))}" width="800" height="560" style="border:0"></iframe>`;
   const fitsInLink = data !== null && link.length <= linkLimits.documents;
   return (
     <>

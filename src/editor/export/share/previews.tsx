@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { designName } from "#src/core/design/names.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -79,7 +80,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
     >
       {withVerdict && (
         <figcaption>
-          <strong>{isolateRtl(design.name)}</strong> {hasVerdict && isolateRtl(verdictOf({ design, report }))}
+          <strong>{isolateRtl(designName(stored))}</strong> {hasVerdict && isolateRtl(verdictOf({ design, report }))}
         </figcaption>
       )}
       {canPreview ? (

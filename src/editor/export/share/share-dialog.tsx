@@ -3,6 +3,7 @@ import { Tabs } from "radix-ui";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -41,9 +42,10 @@ const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler
 
 function ToolsTab() {
   const open = useDesign();
+  const stored = useSession((state) => state.stored);
   const [chosen, viewField] = useViewChoice(allViews);
   // Some formats embed the design, where no other tool would show its proposals.
-  const design = useMemo(() => withoutCopiedProposals(withoutProposals(open)), [open]);
+  const design = useMemo(() => withDesignName(withoutCopiedProposals(withoutProposals(open)), stored), [open, stored]);
   const diagrams = useMemo(() => chosen.map(({ shown }) => diagramOf(design, shown?.view)), [design, chosen]);
   const report = useReport();
   const omitsAutoSizes = useIsRedacted();

@@ -8,6 +8,7 @@ import type { ReadableDesign, StoredDesign, StoredVersion } from "#src/core/desi
 import { imageTypes } from "#src/core/design/image-header.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { designName } from "#src/core/design/names.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
@@ -167,7 +168,7 @@ function newestFirst(versions: readonly StoredVersion[]): readonly StoredVersion
 }
 
 function summarizeDesign({ name, nodes, edges }: Design): Pick<ReadableDesign, "name" | "nodeCount" | "edgeCount"> {
-  return { name, nodeCount: nodes.size, edgeCount: edges.size };
+  return { name: designName({ name, nodes }), nodeCount: nodes.size, edgeCount: edges.size };
 }
 
 function listZipFiles(bytes: Uint8Array): readonly UnzipFileInfo[] {

@@ -2,6 +2,7 @@ import { Ellipsis } from "lucide-react";
 import { useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { designName } from "#src/core/design/names.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
@@ -55,7 +56,7 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
     });
     function openSnapshot(): Promise<void> {
       const { stored: design } = session.store.getState();
-      const name = `${design.name.slice(0, limits.labelLength - 20)}, minute ${minuteOf(review.store.getState().atMs)}`;
+      const name = `${designName(design).slice(0, limits.labelLength - 20)}, minute ${minuteOf(review.store.getState().atMs)}`;
       return commands.openAsNew({ ...design, name });
     }
     async function copyForAiReview(): Promise<void> {
