@@ -29,7 +29,7 @@ test.each([
 
 test("prefers a named component to the default name of every type and shape", () => {
   const choices: NodeChoice[] = [
-    ...catalog.kinds.map(({ id }) => ({ kind: id })),
+    ...[...catalog.keys()].map((kind) => ({ kind })),
     { kind: "undecided", variant: "ellipse" },
     { kind: "boundary", variant: "group" },
   ];
