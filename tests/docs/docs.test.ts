@@ -12,7 +12,6 @@ import {
   allPages,
   checkGeneratedFile,
   checkGeneratedSections,
-  formatTable,
   guides,
   readCodeBlocks,
   readText,
@@ -72,11 +71,8 @@ test("the README has the current URL shortener metrics and list of guides", asyn
     ({ label, value, unit }) => `${label}: **${`${value} ${unit}`.trim()}**`,
   );
   const headline = `> ${formatLead(context.design, context.report)}\n>\n> ${metrics.join(" · ")}`;
-  const guideTable = formatTable(
-    ["Guide", "Task"],
-    guides.map((guide) => describePage(guide, ".")),
-  );
-  checkGeneratedSections("README.md", (name) => (name === "guides" ? guideTable : headline));
+  const guideList = guides.map((guide) => `1. ${describePage(guide, ".")[0]}`).join("\n");
+  checkGeneratedSections("README.md", (name) => (name === "guides" ? guideList : headline));
 });
 
 test("the README has at most 600 words", () => {

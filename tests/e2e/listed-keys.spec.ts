@@ -34,11 +34,11 @@ test("the shortcuts dialog matches the manual and links to it", async ({ page })
     await page.goto(
       await page.getByRole("link", { name: "The manual" }).evaluate((link: HTMLAnchorElement) => link.href),
     );
-    await page.getByRole("link", { name: "Export and share" }).click();
+    await page.getByRole("link", { name: "Proposals and exports" }).click();
     await expect(page.getByRole("cell", { name: "Excalidraw", exact: true })).toBeVisible();
     await expect(page.getByRole("main")).not.toContainText(/<!--|\]\(/);
-    await page.getByRole("link", { name: "Plimsoll at the link's URL" }).click();
-    await expect(page).toHaveTitle("Self-hosting – Plimsoll");
+    await page.getByRole("link", { name: "Backup", exact: true }).click();
+    await expect(page).toHaveTitle("Storage and collaboration – Plimsoll");
     await expectAccessible(page, "a manual page");
     await page.goto("/#/manual/nothing");
     await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();

@@ -37,7 +37,7 @@ export function usePublicLinks(): PublicLinks {
 /** Opens in a new tab, so that the dialog and any room stay open. */
 export function RemoteSetupLink() {
   return (
-    <a href="#/manual/collaboration/invite-a-remote-friend" target="_blank" rel="noreferrer">
+    <a href="#/manual/sharing/invite-a-remote-friend" target="_blank" rel="noreferrer">
       How to invite someone on another machine
     </a>
   );

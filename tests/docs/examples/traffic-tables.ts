@@ -30,11 +30,11 @@ export function formatRuleReasons(): string {
       settings: { condition: "read" },
       guessed: { condition: rule },
     };
-    const reason = connectionGuess(design, guessed, undefined)?.reason ?? "";
-    const [, clause] = /^Guessed because (.+)\.$/.exec(reason) ?? [];
-    return clause === undefined ? [] : [[inlineCode(rule), clause]];
+    const edges = new Map(design.edges).set(guessed.id, guessed);
+    const guess = connectionGuess({ ...design, edges }, guessed, undefined);
+    return guess === null ? [] : [[inlineCode(rule), guess.reason]];
   });
-  return formatTable(["Rule", "Guessed because"], rows.sort());
+  return formatTable(["Rule", "Reason"], rows.sort());
 }
 
 export function formatTraits(): string {

@@ -35,7 +35,7 @@ test("the steps of docs/traffic.md give the numbers that it quotes", () => {
   const database = (text: string) => componentOf(type(text), "orders-postgres");
 
   expect(componentOf(type("shoppers 8k/s"), "stripe").demandPerSecond).toBeCloseTo(400);
-  expect(componentOf(type("shoppers writes 40/s to order service"), "stripe").utilization).toBeCloseTo(8000 / 20_000);
+  expect(componentOf(type("shoppers writes 40/s to order service"), "stripe").demandPerSecond).toBeCloseTo(40);
   type("redis 95% hit rate; order service -> stripe: 30/s");
   type("journey Track order: reads 500/s { shoppers -> order service -> orders postgres }");
   type("shoppers 8k/s");
