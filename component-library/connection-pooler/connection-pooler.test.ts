@@ -20,7 +20,7 @@ const pooled = (settings: object, connectionPool?: number, database: object = {}
 });
 
 const limitRisks = (text: DesignText) =>
-  reportOf(text).report.risks.filter(({ title }) => /connection limit of db/.test(title));
+  reportOf(text).report.risks.filter(({ rule }) => rule === "database.pool-exhausted");
 
 test("routes each call to the database that has its data", () => {
   expect(recordVisit(pooler, {})).toBe("serve(route hash)");

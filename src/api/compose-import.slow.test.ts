@@ -90,7 +90,9 @@ function importApi(fields: string): Design {
 
 test("doesn't report a global service as a single point of failure", () => {
   const isReported = (mode: string) =>
-    reportOf(importApi(`deploy: {mode: ${mode}}`)).risks.some(({ title }) => title.startsWith("api outage"));
+    reportOf(importApi(`deploy: {mode: ${mode}}`)).risks.some(
+      (risk) => risk.singlePointOfFailure && risk.at[0] === "api",
+    );
   expect(["replicated", "global"].map(isReported)).toEqual([true, false]);
 });
 

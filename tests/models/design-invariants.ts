@@ -3,8 +3,11 @@ import { compileDesign } from "#src/analysis/compile/compile-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { solveClosedAtLoad } from "#src/core/engine/solve/closed-journeys.ts";
 import { findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import { isUnsolved, solveFlows } from "#src/core/engine/solve/solve-flows.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 
 /** The factor for changing the time unit. It isn't a power of two, which would hide rounding errors. */
@@ -31,7 +34,7 @@ export function findInvariantViolations(file: string): readonly string[] | null 
   const limit = findMaxLoad(prepared.value) ?? 1;
   const solution = solve(model, 0.8 * limit);
   // The invariants don't apply to a solution that's reported as not converged.
-  if (solution.warnings.some((warning) => /didn't converge/.test(warning))) return [];
+  if (!converges(prepared.value, solution.load)) return [];
   // Users with no think time and no latency have an undefined rate, so their callees have an undefined load.
   if (
     model.journeys.some(
@@ -50,6 +53,15 @@ export function findInvariantViolations(file: string): readonly string[] | null 
   )
     violations.push(...extraServerViolations(model, solution));
   return violations;
+}
+
+function converges(model: PreparedModel, load: number): boolean {
+  const closed = solveClosedAtLoad(model, load);
+  const flows = solveFlows(closed.prepared, load);
+  // The solution then has the offered load, which needs no iteration.
+  if (isUnsolved(flows)) return true;
+  const isSettled = flows.breakers.every(({ termination }) => termination !== "unsettled");
+  return closed.converged && flows.converged && flows.evaluation.unconverged.length === 0 && isSettled;
 }
 
 function solve(model: AnalysisModel, load: number): Solution {

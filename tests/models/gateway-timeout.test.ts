@@ -22,7 +22,8 @@ describe.each(["api-gateway", "load-balancer", "reverse-proxy"])("response timeo
   });
 
   it("is reported once, with the fraction of calls that time out", () => {
-    const risks = reportOf(behind(kind)).report.risks.filter(({ title }) => title.includes("times out"));
+    const timeoutRules = ["gateway.answer-limit", "gateway.aggressive-timeout"];
+    const risks = reportOf(behind(kind)).report.risks.filter(({ rule }) => timeoutRules.includes(rule));
     expect(risks).toMatchObject([
       { rule: "gateway.answer-limit", evidence: { share: expect.closeTo(Math.exp(-1), 3) } },
     ]);

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { keepLoad } from "#src/analysis/editing/keep-load.ts";
+import type { RemedyType } from "#src/analysis/remedies/remedy.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
@@ -16,7 +17,7 @@ export interface LeadFix extends FixPrice {
   /** The solved result, without a final period: "60% utilization for API". */
   readonly outcome: string;
   /** Set if the fix relieves one component, so that `outcome` gives its utilization. */
-  readonly isRelief?: true;
+  readonly reliefType?: RemedyType;
   /** Sentences about the other changes that it includes, and the problems that it leaves. Can be empty. */
   readonly note: string;
   /** Sentences about its drawbacks and assumptions. Can be empty. */

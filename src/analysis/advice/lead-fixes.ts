@@ -137,7 +137,7 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
     const highest = Math.max(...alike.map((id) => utilizationOf(after, id)));
     const outcome = `${formatUtilization(highest)} utilization for ${titleSubjectOf(design, alike).name}`;
     const text = { title, shortTitle, outcome, note: joinNonEmpty(notes, " "), tradeOff };
-    return { ...text, ...price, edits, included: note, passes, isRelief: true };
+    return { ...text, ...price, edits, included: note, passes, reliefType: type };
   }
   // Queued writes change what a response promises, so a lower price doesn't make them the first choice.
   // Nor does it for one larger stateless instance, which lacks the sizing policy's spare.

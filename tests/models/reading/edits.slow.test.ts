@@ -189,8 +189,8 @@ describe("an edit that changes a guess elsewhere", () => {
       const before = sketchFrom(text);
       const { design, notes } = editWithLibrary(before, [line]);
       fc.pre(changesMix(before, design));
-      const others = notes.filter((note) => !note.startsWith("Created a new component"));
-      expect(others, `${text}\n${line}`).not.toEqual([]);
+      // Each new component has a note of its own.
+      expect(notes.length, `${text}\n${line}`).toBeGreaterThan(design.nodes.size - before.nodes.size);
     });
   });
 });

@@ -34,9 +34,10 @@ function* brokenPromises(design: Design, load: number): Generator<string> {
     const monthlyCost = Number(after.cost().monthlyTotal) - Number(before.cost.monthlyTotal);
     const price = inSentence(formatActionCost(lead.monthlyCost === null ? lead : { ...lead, monthlyCost }));
     if (!fix.includes(`, ${price}.`)) yield `${price}: ${fix}`;
-    if (/^Request (?:(?! and ).)*, saves /.test(fix)) yield `a quota saves money: ${fix}`;
+    const isOnlyQuota = lead.reliefType === "quota" && lead.title === lead.shortTitle;
+    if (isOnlyQuota && lead.monthlyCost !== null && monthlyCost <= -0.5) yield `a quota saves money: ${fix}`;
     if (after.loads().some(isOverloaded) !== fix.includes("Still overloaded")) yield `wrong about overloads: ${fix}`;
-    if (!lead.isRelief) continue;
+    if (lead.reliefType === undefined) continue;
     const [, promised] = /: (\S+) utilization\b/.exec(fix) ?? [];
     const cause = withReplicaLoads(after.loads()).find(({ id }) => id === node);
     const actual = formatUtilization(cause?.demandUtilization);

@@ -1,6 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { createDesignFacts } from "#src/analysis/risks/evaluation/design-facts.ts";
+import { isRetriedUpstream } from "#src/analysis/risks/evaluation/needs-solution.ts";
 import { outageOf } from "#src/analysis/risks/risk-failure.ts";
+import { formatOverallFailure } from "#src/analysis/risks/rules/outage-text.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
@@ -20,17 +23,21 @@ export function* risksQuoteTheOutageTable(point: Subject["half"]): Generator<str
     report: point.report(),
     among: ({ isLeast, target }) => isLeast && risks.some(({ at }) => at[0] === target),
   });
+  const { nodes } = createDesignFacts(point.analysis, point.report());
   for (const risk of risks) {
+    const node = findById(nodes, risk.at[0]);
+    const isRetried = risk.singlePointOfFailure !== undefined && node !== undefined && isRetriedUpstream(node);
     const row = consequences.find(({ loss }) => loss.target === risk.at[0]);
-    const differences = row === undefined ? ["no row"] : [...compare(risk, row)];
+    const differences = row === undefined ? ["no row"] : [...compare(risk, row, isRetried)];
     for (const difference of differences) yield `${point.label} ${risk.title}: ${difference}`;
   }
 }
 
-function* compare(risk: Risk, row: Consequence): Generator<string> {
+function* compare(risk: Risk, row: Consequence, isRetried: boolean): Generator<string> {
   const quoted = outageOf(risk)?.journeys ?? [];
   const harmed = row.journeys.filter(isWorse);
-  if (risk.title.endsWith(", unless retries avoid it") && harmed.length === 0) return;
+  // Such a risk is reported even if the solver's retries hide its errors.
+  if (isRetried && harmed.length === 0) return;
   for (const id of unique(idsOf([...quoted, ...harmed]))) {
     const { errorRate = 0, outcome } = findById(quoted, id) ?? {};
     const after = findById(harmed, id)?.after;
@@ -42,7 +49,9 @@ function* compare(risk: Risk, row: Consequence): Generator<string> {
       if (differs(inRisk[key], inTable[key], displayTolerance))
         yield `${id} has ${inRisk[key]} ${key}, and ${inTable[key]} in the table`;
   }
-  const overall = /fails (all|.+ of) requests$/.exec(risk.title)?.[1]?.replace("all", "100% of");
+  const [beforeShare = "", afterShare = ""] = formatOverallFailure(0.5).split(formatShare(0.5));
+  const title = risk.title.replace(formatOverallFailure(1), `${beforeShare}100%${afterShare}`);
   const expected = formatShare(sharesOf(row.after).failed);
-  if (overall !== undefined && overall !== `${expected} of`) yield `the table has ${expected} overall`;
+  if (title.endsWith(afterShare) && !title.endsWith(beforeShare + expected + afterShare))
+    yield `the table has ${expected} overall`;
 }

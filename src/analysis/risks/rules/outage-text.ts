@@ -74,6 +74,10 @@ function formatFailures({ name, outcome }: JourneyFacts): string {
   return isDown(outcome) ? name : `${formatShare(sharesOf(outcome).failed)} of ${name}`;
 }
 
+export function formatOverallFailure(fraction: number): string {
+  return fraction === 1 ? "fails all requests" : `fails ${formatShare(fraction)} of requests`;
+}
+
 /** A connected client sends requests even if it has no journey, and no outage result covers them. */
 function hasClientWithoutJourney({ design: { nodes }, stored }: StructureContext): boolean {
   const sources = new Set(journeySources(stored.compiled.resolved.design));
@@ -95,7 +99,7 @@ export function formatFailureTitle(context: StructureContext, name: string, outa
   const busy = failing.filter(({ offeredPerSecond }) => !isMarginalRate(offeredPerSecond, offered));
   const journeys = busy.length > 0 ? busy : failing;
   const [worst] = journeys;
-  const overall = fraction === 1 ? "fails all requests" : `fails ${formatShare(fraction)} of requests`;
+  const overall = formatOverallFailure(fraction);
   const overstates = fraction === 1 && hasClientWithoutJourney(context);
   if (worst === undefined || (design.journeys.length === 1 && !overstates)) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
