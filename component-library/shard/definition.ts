@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import { formatShards, formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
@@ -92,7 +92,7 @@ export default defineKind({
   caption: ({ instances, replicasPerShard, standbys }) => {
     const replicas = replicasPerShard > 0 && formatUnits(replicasPerShard, "replica");
     return joinClauses(
-      formatUnits(instances, "shard"),
+      formatShards(instances),
       replicas && `${replicas}${instances > 1 ? " each" : ""}`,
       formatStandbys(standbys),
     );

@@ -1,4 +1,4 @@
-import { formatUnits } from "#src/core/component-api/captions.ts";
+import { formatShards, formatUnits } from "#src/core/component-api/captions.ts";
 import {
   hoursOf,
   type MeteredCall,
@@ -99,7 +99,7 @@ function kinesis({ capacityMode, partitions, partitionSkew, retentionHours }: St
     title: "Amazon Kinesis",
     settings: ["capacityMode", "partitions", "retentionHours"],
     quotas: ingestQuotas(usableShards, control),
-    caption: isProvisioned ? formatUnits(partitions, "shard") : "On demand",
+    caption: isProvisioned ? formatShards(partitions) : "On demand",
     cost: (use) => ({
       vendor: "aws",
       uses: isProvisioned ? provisionedUses(use) : onDemandUses(use),

@@ -82,7 +82,7 @@ async function evaluateDesign(
   const reading = readingOf(analyzed);
   const results = evaluateConditions(analyzed, question, spec, options.level);
   if (options.json) {
-    const rows = results.map(({ id, dimension, from, says, test, result }) => {
+    const rows = results.map(({ id, dimension, from, says, test, result: { isMissing: _, ...result } }) => {
       const tests = flattenTest(test);
       const roles = reading.roles.filter((role) =>
         tests.some((one) => "parts" in one && one.parts?.includes(`@${role.id}`)),

@@ -1,6 +1,14 @@
 import { withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
 import { type LoadState, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
-import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import {
+  formatHitRate,
+  formatShards,
+  formatUnits,
+  hitRateLabel,
+  joinClauses,
+  onePrimary,
+  startsWithShards,
+} from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
@@ -145,7 +153,7 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   if (metrics.capacityPerSecond === null) return { ...card, throughput, status: { value: "", label: "no limit" } };
   const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, loadStateOf(metrics));
   const shards = reportFacts?.shards;
-  if (shards === undefined || loaded.status === null || !/^[\d,]+ shards/.test(card.caption)) return loaded;
+  if (shards === undefined || loaded.status === null || !startsWithShards(card.caption)) return loaded;
   const isHot = hasHotShard(shards);
   return {
     ...loaded,
@@ -161,7 +169,7 @@ function labelAppearance(
   shardCount: number,
   metrics: NodeCanvasMetrics | undefined,
 ): CardAppearance {
-  const caption = formatUnits(shardCount, "shard");
+  const caption = formatShards(shardCount);
   const card: CardAppearance = {
     ...plainAppearance(node, kind),
     caption,
@@ -220,14 +228,14 @@ function cardCaption(node: DesignNode, kind: ComponentKind, { facts, metrics, re
   const caption = nodeCaption(node, kind, facts.replicaInstances ?? metrics?.instances);
   if (reportFacts?.hitRatio !== undefined && kind.resolve(node.settings)["hitRatio"] === null)
     return withHitRate(caption, reportFacts.hitRatio);
-  if (caption !== "1 primary") return caption;
-  if (facts.replicationRole === null) return "1 primary, no replica";
+  if (caption !== onePrimary) return caption;
+  if (facts.replicationRole === null) return joinClauses(onePrimary, "no replica");
   return `1 ${facts.replicationRole}`;
 }
 
 /** Sets the hit rate in a caption. A type's name gives way to it, but a count stays. */
 export function withHitRate(caption: string, hitRatio: number): string {
-  const others = caption.split(", ").filter((clause) => !clause.endsWith("hit rate") && /\d|^auto$/.test(clause));
+  const others = caption.split(", ").filter((clause) => !clause.endsWith(hitRateLabel) && /\d|^auto$/.test(clause));
   return joinClauses(...others, formatHitRate(hitRatio));
 }
 

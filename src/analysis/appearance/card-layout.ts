@@ -1,3 +1,4 @@
+import { onePrimary } from "#src/core/component-api/captions.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { shrinkToFit } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -227,8 +228,8 @@ export function fitCaption(caption: string, fontSize: number, width = captionWid
   // Azure's prefix would leave no space for the size.
   const clauses = caption.replace("Standard_", "").split(/(?=, )|(?<=\D)(?= × )/);
   // "2 replicas" implies the primary, but not the other way around.
-  if (caption.startsWith("1 primary, ") && textWidth(caption, fontSize) > width)
-    return fitCaption(caption.replace("1 primary, ", ""), fontSize, width);
+  if (caption.startsWith(`${onePrimary}, `) && textWidth(caption, fontSize) > width)
+    return fitCaption(caption.replace(`${onePrimary}, `, ""), fontSize, width);
   // Without "auto", the count would look like one that the author set.
   const autoCount = /^([\d,]+) instances, auto/;
   const [countWithAuto] = autoCount.exec(caption) ?? [];

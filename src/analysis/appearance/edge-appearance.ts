@@ -8,6 +8,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
+import { labelPhrases } from "#src/core/design/geometry/label-phrases.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -88,8 +89,8 @@ export function disturbedHitRatio(report: EdgeRouting | undefined, live: LiveSta
 export function withHitRatio(label: string, hitRatio: number | null): string {
   if (hitRatio === null) return label;
   return label
-    .replace("on cache miss", `${formatPercent(1 - hitRatio)} misses`)
-    .replace("on cache hit", `${formatPercent(hitRatio)} hits`);
+    .replace(labelPhrases.miss, `${formatPercent(1 - hitRatio)} misses`)
+    .replace(labelPhrases.hit, `${formatPercent(hitRatio)} hits`);
 }
 
 /** `edge` must come from `routedEdgeOf`. */
@@ -119,7 +120,8 @@ export function edgeLabelOf(design: Design, edge: DesignEdge, kindOf: KindOf, re
 
 /** A name such as "search 3%" already says "3% of requests". */
 function isPartOfName(name: string, label: string): boolean {
-  return ` ${name.toLowerCase().replaceAll(", ", " ")} `.includes(` ${label.replace(/ of requests$/, "")} `);
+  const shortLabel = label.replace(new RegExp(` ${labelPhrases.ofRequests}$`), "");
+  return ` ${name.toLowerCase().replaceAll(", ", " ")} `.includes(` ${shortLabel} `);
 }
 
 function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting): string {

@@ -4,6 +4,7 @@ import { modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { isUnusedEdge, routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { labelPhrases } from "#src/core/design/geometry/label-phrases.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
@@ -87,9 +88,10 @@ export function edgeTextOf(
         );
   const shownGuesses = guesses.filter(({ key }) => !hidesCalls || key !== "calls");
   const guess = formatGuessedTraffic(design, shownGuesses).replaceAll("\n", " ");
-  const isAlwaysCalled =
-    /on cache (miss|hit)/.test(guess + label) && hasWrites && !dependsOnCacheForWrites(design, routed);
+  const { miss, hit, writeOrMiss, writeOrHit } = labelPhrases;
+  const hasCondition = [miss, hit].some((phrase) => (guess + label).includes(phrase));
+  const isAlwaysCalled = hasCondition && hasWrites && !dependsOnCacheForWrites(design, routed);
   const adjust = (text: string): string =>
-    withHitRatio(isAlwaysCalled ? text.replace(/on cache (miss|hit)/, "on write or $1") : text, hitRatio);
+    withHitRatio(isAlwaysCalled ? text.replace(miss, writeOrMiss).replace(hit, writeOrHit) : text, hitRatio);
   return { guess: adjust(guess), label: adjust(label) };
 }

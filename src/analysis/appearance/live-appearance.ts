@@ -1,6 +1,7 @@
 import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
 import { busyFraction } from "#src/analysis/metrics/simulation/live-state.ts";
 import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
+import { hitRateLabel } from "#src/core/component-api/captions.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -61,14 +62,14 @@ export function liveAppearance(
 }
 
 function downMetric({ hitRatio, instancesDown }: LiveNode): CardMetric | null {
-  if (hitRatio !== null) return { value: "0%", label: "hit rate" };
+  if (hitRatio !== null) return { value: "0%", label: hitRateLabel };
   return instancesDown === 0 ? null : { value: "0", label: `of ${formatCount(instancesDown)} up` };
 }
 
 function liveCaption(caption: string, { instancesUp, instancesDown, queueLength, hitRatio }: LiveNode): string {
   if (instancesDown > 0) return `${formatCount(instancesUp)} of ${formatCount(instancesUp + instancesDown)} up`;
   if (queueLength >= minBacklog) return `${formatCount(Math.round(queueLength))} queued`;
-  if (hitRatio !== null && caption.includes("hit rate")) return withHitRate(caption, hitRatio);
+  if (hitRatio !== null && caption.includes(hitRateLabel)) return withHitRate(caption, hitRatio);
   // An autoscaled component shows its current size instead of its range.
   return caption.replace(/^[\d,]+ to (?=[\d,]+ instances)/, `${formatCount(instancesUp)} of `);
 }

@@ -3,7 +3,7 @@ import { hasAutoPartitions } from "#src/analysis/compile/link/consumer-partition
 import { replicasPerShardOf } from "#src/analysis/compile/resolve/replica-sets.ts";
 import { withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
 import { runsInZones } from "#src/analysis/compile/resolve/zone-placement.ts";
-import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import { formatUnits, joinClauses, startsWithShards } from "#src/core/component-api/captions.ts";
 import { autoUnitsOf } from "#src/core/component-api/displayed-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { shardsIn } from "#src/core/component-api/sharding.ts";
@@ -31,7 +31,7 @@ export function nodeCaption(node: DesignNode, kind: ComponentKind, instances: nu
   });
   if (isRange || count === total) return joinClauses(`${count} × ${machine}`, ...rest);
   // A card's bars show its shards, so their count must not be the clause that's dropped.
-  if (/^[\d,]+ shards/.test(first)) return joinClauses(caption, `${total} × ${machine}`);
+  if (startsWithShards(first)) return joinClauses(caption, `${total} × ${machine}`);
   return joinClauses(`${total} × ${machine}`, inSentence(caption));
 }
 

@@ -3,6 +3,7 @@ import type { EdgeRule } from "#src/analysis/inference/rule-ids.ts";
 import { forwards, roleOf } from "#src/analysis/inference/sketch.ts";
 import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import { labelPhrases } from "#src/core/design/geometry/label-phrases.ts";
 import { cacheMissRule, unmarkedRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -82,8 +83,8 @@ export const conditionLabels: Readonly<Record<string, string>> = {
   always: "every request",
   read: "reads only",
   write: "writes only",
-  miss: "on cache miss",
-  hit: "on cache hit",
+  miss: labelPhrases.miss,
+  hit: labelPhrases.hit,
   fallback: "fallback",
 };
 
@@ -149,7 +150,8 @@ export function formatBatch(size: number): string {
 export function formatCalls(design: Design, calls: JsonValue): string {
   if (!isPlainRecord(calls)) {
     const count = Number(calls);
-    return count < 1 ? `${formatPercent(count)} of requests` : `${formatNumber(count)} per request`;
+    const { ofRequests, perRequest } = labelPhrases;
+    return count < 1 ? `${formatPercent(count)} ${ofRequests}` : `${formatNumber(count)} ${perRequest}`;
   }
   const users = Object.keys(calls).filter((id) => calls[id] !== 0);
   // Naming a row leaves a journey without traffic behind, which the journey table hides.

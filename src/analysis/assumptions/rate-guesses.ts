@@ -39,8 +39,7 @@ export function rateGuesses(design: Design): readonly Guess[] {
       record: journey.id,
       subject,
       question: `How many requests from ${subject} are writes?`,
-      // Routes with their own rates move the mix away from the default.
-      label: writeJourney !== null && total > 0 ? formatMix((writeJourney.ratePerSecond ?? 0) / total) : labels[mix],
+      label: mix === "both" ? formatMix(writeFractionOf(rate)) : labels[mix],
       values: { mix },
       rules: [singleRateRule],
       reason: `Guessed because ${subject} ${reasons[mix]}.`,
@@ -53,6 +52,11 @@ export function rateGuesses(design: Design): readonly Guess[] {
         .map((other) => ({ label: labels[other], values: { mix: other } })),
     };
   });
+}
+
+/** For a rate with both reads and writes. Routes with their own rates move the mix away from the default. */
+export function writeFractionOf({ writeJourney, total }: SingleRate): number {
+  return total > 0 ? (writeJourney?.ratePerSecond ?? 0) / total : defaultWriteFraction;
 }
 
 function mixOf({ journey, writeJourney }: SingleRate): Mix {

@@ -7,6 +7,7 @@ import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import {
+  aboveMaxAvailability,
   capitalize,
   formatMoney,
   formatMultiple,
@@ -227,7 +228,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
   const slo = verdict.slos.find((each) => each.type === "availability" && each.journey === id);
   const tile = {
     label: labels.availability,
-    value: formatJourneyAvailability(verdict, journey).replace("over ", `>${UNIT_SPACE}`),
+    value: formatJourneyAvailability(verdict, journey).replace(aboveMaxAvailability.full, aboveMaxAvailability.short),
     unit: "",
     metric: { of: "journey", id, figure: "availability" },
   } as const;

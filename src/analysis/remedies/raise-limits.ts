@@ -59,7 +59,7 @@ export function addUnits(context: RemedyContext, node: ResolvedNode, need: Need)
   if (quota === undefined) return null;
   const { control, users } = quota;
   const units = availableUnits(control, control.value * excessOf(need));
-  const { settings, isPrerequisite } = changeUnits(control, units, "");
+  const { amount, settings, isPrerequisite } = changeUnits(control, units, "");
   const members = changedWith(context, node);
   const titleFor: TitleFor = ({ each }) => changeUnits(control, units, users.length > 1 ? "the region" : each).title;
   const raise = (design: Design, id: string): Design => {
@@ -77,7 +77,7 @@ export function addUnits(context: RemedyContext, node: ResolvedNode, need: Need)
   return {
     ...context.setting(
       node,
-      { type: isPrerequisite ? "quota" : "units", ...titled(context, members, titleFor), tradeOff },
+      { type: isPrerequisite ? "quota" : "units", ...titled(context, members, titleFor), amount, tradeOff },
       {},
     ),
     remaining: control.value / units,

@@ -35,6 +35,8 @@ export interface RemedyText {
   readonly members?: readonly string[];
   /** An imperative phrase, such as "Add a cache in front of Orders". */
   readonly title: string;
+  /** For a vendor's units, the part of the title that gives their number: "8 shards". */
+  readonly amount?: string | undefined;
   /** The drawback, as one or two sentences. Empty if there is none. */
   readonly tradeOff: string;
   /** Values that the remedy assumes, such as "The cache of Orders has a hit ratio of 80%." */

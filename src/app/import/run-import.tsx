@@ -88,7 +88,7 @@ export async function runImport(input: ImportInput, host: ImportHost): Promise<v
     }
     const [error] = addImagesToCanvas(errors, files, input.position);
     if (error !== undefined && !(error.path === pastedTextPath && (await importTextSyntax(input.text ?? "", host))))
-      showError(quoteFileName(error.path), <ProblemList problems={error.problems} />);
+      showError(quoteFileName(error.path), <ProblemList problems={error.problems} hasAdvice={error.hasAdvice} />);
 
     const graph = read.value.find((outcome) => outcome.type === "graph");
     if (graph === undefined) return;

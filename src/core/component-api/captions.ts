@@ -23,9 +23,11 @@ export function formatStandbys(standbys: number): string {
   return standbys === 0 ? "" : formatUnits(standbys, "standby");
 }
 
+export const hitRateLabel = "hit rate";
+
 /** Returns an empty string for null, which means that the analysis computes the hit rate. */
 export function formatHitRate(hitRatio: number | null): string {
-  return hitRatio === null ? "" : `${formatPercent(hitRatio, { digits: 2 })} hit rate`;
+  return hitRatio === null ? "" : `${formatPercent(hitRatio, { digits: 2 })} ${hitRateLabel}`;
 }
 
 /** Lifts a rate limit, even for a component type that requires a finite one. */
@@ -35,6 +37,16 @@ export const unlimitedRate = 1e12;
 export function formatRateLimit(perSecond: number | null): string {
   return perSecond === null || perSecond >= unlimitedRate ? "" : `limit ${formatRate(perSecond)}`;
 }
+
+export const formatShards = (count: number): string => formatUnits(count, "shard");
+
+/** Whether a caption starts with a count of several shards. */
+export function startsWithShards(caption: string): boolean {
+  const count = Number.parseInt(caption.replaceAll(",", ""), 10);
+  return count > 1 && caption.startsWith(formatShards(count));
+}
+
+export const onePrimary = "1 primary";
 
 interface Topology {
   /** Instances per shard that accept writes. */
@@ -48,7 +60,7 @@ interface Topology {
 export function formatTopology({ instances, shards, replicasPerShard, standbys }: Topology): string {
   const nodes = instances > 1 && formatUnits(instances, "node");
   const replicas = replicasPerShard > 0 && formatUnits(replicasPerShard, "replica");
-  if (shards === 1) return joinClauses(nodes || "1 primary", replicas, formatStandbys(standbys));
+  if (shards === 1) return joinClauses(nodes || onePrimary, replicas, formatStandbys(standbys));
   const perShard = joinClauses(nodes, replicas, formatStandbys(standbys));
-  return `${formatUnits(shards, "shard")}${perShard === "" ? "" : ` × ${perShard}`}`;
+  return `${formatShards(shards)}${perShard === "" ? "" : ` × ${perShard}`}`;
 }

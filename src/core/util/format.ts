@@ -267,11 +267,13 @@ export function formatQueueDelay(delayMs: Amount, options: FormatOptions = {}): 
     : formatDurationMs(delayMs, options);
 }
 
+export const aboveMaxAvailability = { full: "over 99.999%", short: `>${UNIT_SPACE}99.999%` } as const;
+
 /** Formats an availability with two digits of its gap to 100%. Failure rates don't justify more than five nines. */
 export function formatAvailability(fraction: number | null): string {
   // The epsilon keeps an SLO of exactly five nines out of the open-ended range.
   return fraction !== null && fraction > maxAvailability + 1e-12 && fraction < 1
-    ? "over 99.999%"
+    ? aboveMaxAvailability.full
     : formatPercent(fraction, { digits: (fraction ?? 1) > 0.9 ? 3 : 2 });
 }
 

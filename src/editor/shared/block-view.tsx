@@ -7,7 +7,7 @@ import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { type Blocks, type Run, richCell, type TableBlock } from "#src/io/report/document.ts";
+import { type Blocks, metricColumn, type Run, richCell, type TableBlock } from "#src/io/report/document.ts";
 import { type Column, Table } from "../widgets/table.tsx";
 import styles from "./block-view.module.css";
 import { isInspectorHiddenSlice } from "./show-settings.ts";
@@ -72,8 +72,7 @@ function TableView({ table, ...options }: TableOptions & { readonly table: Table
   const [addedRows, setAddedRows] = useState(0);
   const rows = table.rows.map((cells, index) => ({ index, cells, subject: richCell(cells[0]) }));
   const hiddenCount = rows.length - maxRows - addedRows;
-  // In a table of facts, the first cell names the metric instead of its subject.
-  const hasSubjects = table.columns[0]?.title !== "Metric";
+  const hasSubjects = table.columns[0]?.title !== metricColumn;
 
   const columns = table.columns.map(
     ({ title, kind }, column): Column<(typeof rows)[number]> => ({

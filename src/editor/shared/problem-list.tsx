@@ -2,14 +2,20 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import styles from "./problem-list.module.css";
 
+interface ProblemListProps {
+  readonly problems: readonly (Problem | ParseWarning)[];
+  /** False hides the expected values. */
+  readonly hasAdvice?: boolean | undefined;
+}
+
 /** Lists a file's errors or corrections, each with its location and, for an error, the expected value. */
-export function ProblemList({ problems }: { readonly problems: readonly (Problem | ParseWarning)[] }) {
+export function ProblemList({ problems, hasAdvice = true }: ProblemListProps) {
   const notice = describeErrorLimit(problems.filter((problem) => "code" in problem).length);
   return (
     <ul className={styles["problems"]}>
       {problems.map((problem) => (
         <li key={`${problem.path} ${problem.message}`}>
-          <ProblemText {...problem} />
+          <ProblemText {...problem} {...(!hasAdvice && { expected: undefined })} />
         </li>
       ))}
       {notice !== null && <li>{notice}</li>}
@@ -17,14 +23,13 @@ export function ProblemList({ problems }: { readonly problems: readonly (Problem
   );
 }
 
-function ProblemText({ message, line, path, expected }: ParseWarning & { readonly expected?: string }) {
+function ProblemText({ message, line, path, expected }: ParseWarning & { readonly expected?: string | undefined }) {
   // "$" is the whole file, so only the line can locate the problem.
   if (path === "$") {
-    const hasAdvice = expected !== undefined && !/^a valid .* file$/.test(expected);
     return (
       <>
         <p>{line === undefined ? message : `Line ${line}: ${message}`}</p>
-        {hasAdvice && <p>Expected {expected}.</p>}
+        {expected !== undefined && <p>Expected {expected}.</p>}
       </>
     );
   }

@@ -33,6 +33,8 @@ export type ReadOutcome =
       readonly type: "error";
       readonly path: string;
       readonly problems: readonly Problem[];
+      /** False if `expected` only repeats the file's format. */
+      readonly hasAdvice?: boolean;
       /** Set if the file is a load test result, which can calibrate a design but can't become one. */
       readonly isLoadTest?: true;
       /** The path of the local module or base whose absence is the cause. */
@@ -147,10 +149,11 @@ function readGraphs(
     const result = graphs.length === 0 ? readNamedPage(readGraph, input, current) : readSafely(readGraph, input);
     if (!result.ok) {
       const { message, at, unreadSource } = result.problem;
-      const expected =
-        unreadSource === undefined ? `a valid ${format.title} file` : "a readable file or folder at that path";
+      const hasAdvice = unreadSource !== undefined;
+      const expected = hasAdvice ? "a readable file or folder at that path" : `a valid ${format.title} file`;
       const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at?.file && { line: at.line }) };
-      return { type: "error", path: at?.file ?? first.path, problems: [problem], ...definedFields({ unreadSource }) };
+      const path = at?.file ?? first.path;
+      return { type: "error", path, problems: [problem], hasAdvice, ...definedFields({ unreadSource }) };
     }
     const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
     graphs.push(withoutCredentials({ ...result.value, warnings: [...notes, ...result.value.warnings] }));

@@ -2,10 +2,11 @@ import { callsAt } from "#src/analysis/assumptions/component-connections.ts";
 import { componentGuesses } from "#src/analysis/assumptions/component-guesses.ts";
 import { connectionGuess } from "#src/analysis/assumptions/connection-guess.ts";
 import type { Guess } from "#src/analysis/assumptions/guess.ts";
-import { rateGuesses } from "#src/analysis/assumptions/rate-guesses.ts";
+import { findSingleRate, rateGuesses, writeFractionOf } from "#src/analysis/assumptions/rate-guesses.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
 import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { formatPercent as formatRoundedPercent } from "#src/core/util/format.ts";
 import { commentMark } from "../text-syntax/tokens.ts";
 import { formatPercent } from "../text-syntax/write-amounts.ts";
 import { roleAt } from "./explicit-facts.ts";
@@ -43,7 +44,9 @@ function nodeHint({ record, values, label, reason }: Guess, own: readonly NodeMe
   const mention = mix ? own.findLast(({ rates }) => rates) : own[0];
   if (!mention) return [];
   const offset = mention.span.to;
-  if (mix) return [{ offset, text: ` ${label.replace("all", "100%").split(",")[0]}`, reason }];
+  const splitRate = mix === "both" && findSingleRate(design, record);
+  if (splitRate) return [{ offset, text: ` ${formatRoundedPercent(1 - writeFractionOf(splitRate))} reads`, reason }];
+  if (mix) return [{ offset, text: ` 100% ${mix}`, reason }];
   // An explicit hit rate would also cover an origin that's guessed to bypass the cache.
   if (hitRatio && callsAt(design, "source", record).every((edge) => guessedValues(edge)["condition"] !== "always"))
     return [{ offset, text: ` ${formatPercent(Number(hitRatio))} hit rate`, reason }];

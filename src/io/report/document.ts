@@ -86,6 +86,9 @@ export interface RichCell {
 
 export type Cell = string | RichCell;
 
+/** Titles a first column whose cells name metrics instead of their subjects. */
+export const metricColumn = "Metric";
+
 export interface TableBlock {
   readonly type: "table";
   /** The name for screen readers. */

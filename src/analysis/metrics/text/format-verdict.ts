@@ -16,6 +16,7 @@ import type {
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import {
+  capitalize,
   formatAvailability,
   formatDurationMs,
   formatMoney,
@@ -240,14 +241,23 @@ function isStarved(consumer: NodeHeadline | undefined, cause: NodeHeadline | und
   return consumer.blockedBy === cause.id && growthPerSecond >= starvedFraction * receivedPerSecond;
 }
 
+export const failureLabels = {
+  loop: "Unbounded loop",
+  failing: "Failing",
+  overloaded: "Overloaded",
+  unstable: "Unstable",
+  mayBeUnstable: "May be unstable",
+} as const;
+
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "Unstable". */
 export function formatVerdict(design: Design, report: HeadlineReport): string {
   const { verdict } = report;
-  if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
-  if (verdict.overloaded && verdict.failing !== undefined) return "Failing";
-  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined) return "Overloaded";
-  if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "May be unstable" : "Unstable";
-  if (verdict.failing !== undefined && missedSlos(verdict).length === 0) return "Failing";
+  if (verdict.unboundedLoopEdge !== undefined) return failureLabels.loop;
+  if (verdict.overloaded && verdict.failing !== undefined) return failureLabels.failing;
+  if (verdict.overloaded && sloBeforeOverloads(design, report) === undefined) return failureLabels.overloaded;
+  if (verdict.collapse !== undefined)
+    return isCollapseAssumed(design, report) ? failureLabels.mayBeUnstable : failureLabels.unstable;
+  if (verdict.failing !== undefined && missedSlos(verdict).length === 0) return failureLabels.failing;
   const count = verdict.slos.length;
   if (count === 0) return "No SLOs are set";
   const skipped = verdict.slos.filter((slo) => !isEvaluated(slo)).length;
@@ -259,8 +269,8 @@ export function formatVerdict(design: Design, report: HeadlineReport): string {
 }
 
 /** Returns why the check failed, or null if it passed. */
-export function formatFailure(design: Design, report: HeadlineReport): string | null {
-  const symptom = formatSymptom(design, report);
+export function formatFailure(design: Design, report: HeadlineReport, startsSentence = false): string | null {
+  const symptom = formatSymptom(design, report, startsSentence);
   const timeout = report.verdict.failing?.timeout;
   if (symptom === null || timeout === undefined) return symptom;
   return `${symptom}. ${formatTimeout(design, timeout)}`;
@@ -270,7 +280,7 @@ export function formatTimeout(design: Design, { caller, callee, ms }: FailingTim
   return `Calls from ${nodeName(design, caller)} to ${nodeName(design, callee)} time out after ${formatDurationMs(ms)}`;
 }
 
-function formatSymptom(design: Design, report: HeadlineReport): string | null {
+function formatSymptom(design: Design, report: HeadlineReport, startsSentence: boolean): string | null {
   const { verdict, journeys } = report;
   const loopEdge = design.edges.get(verdict.unboundedLoopEdge ?? "");
   if (loopEdge !== undefined)
@@ -284,7 +294,10 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
     if (verdict.failing !== undefined && missedSlos(verdict).length === 0)
       return `${journeyName(design, verdict.failing.journey)} has an error rate of ${formatShare(verdict.failing.errorRate)}`;
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
-    return worst === undefined ? null : formatSlo(design, worst);
+    if (worst === undefined) return null;
+    const text = formatSlo(design, worst);
+    // "p99" keeps its case.
+    return startsSentence && worst.type !== "latency" ? capitalize(text) : text;
   }
   const overloaded = itemById(report.nodes, verdict.overloads?.[0]?.node);
   if (overloaded?.limitBasis !== undefined) return formatExceededLimit(design, overloaded);
@@ -304,21 +317,22 @@ export function formatLimitCause(
   design: Design,
   report: HeadlineReport,
   { cause, node, journey, load }: LoadLimit,
+  article = "the ",
 ): string {
   if (cause === "latency")
-    return journey === null ? "a latency SLO" : `the latency SLO of ${journeyName(design, journey)}`;
+    return journey === null ? "a latency SLO" : `${article}latency SLO of ${journeyName(design, journey)}`;
   const { name, count } = node === null ? { name: "a component", count: 1 } : limitSubject(design, report, node);
   const limitBasis = itemById(report.nodes, node)?.limitBasis;
-  if (cause === "saturation" && limitBasis !== undefined) return `the ${limitNames[limitBasis]} of ${name}`;
+  if (cause === "saturation" && limitBasis !== undefined) return `${article}${limitNames[limitBasis]} of ${name}`;
   if (cause === "saturation" && load < 1 && node !== null && hasAssumedLimit(design, report, node))
-    return `the assumed capacity of ${name}`;
+    return `${article}assumed capacity of ${name}`;
   const point = limitsOf(report).breakingLoads.find((each) => each.node === node && each.load <= 1.001 * load);
   if (cause === "saturation" && point?.isOnePerPartition)
-    return `the partitions that ${name} ${count === 1 ? "consumes" : "consume"}`;
+    return `${article}partitions that ${name} ${count === 1 ? "consumes" : "consume"}`;
   if (cause === "ejection") return `passive ejection of ${name}${count === 1 ? " instances" : ""}`;
   if (cause !== "saturation") return `a retry storm at ${name}`;
   const resource = saturatingResource(report, node);
-  return resource === null ? `saturation of ${name}` : `the ${resource} of ${name}`;
+  return resource === null ? `saturation of ${name}` : `${article}${resource} of ${name}`;
 }
 
 /** Formats a multiple of peak load as the editor's total request rate, rounded down: "70,000 req/s". */

@@ -35,6 +35,7 @@ import {
   describePartialCoverage,
   describeThrottling,
   describeUnprocessed,
+  failureLabels,
   formatExceededLimit,
   formatFailure,
   formatLimitCause,
@@ -144,11 +145,11 @@ function answerOf(design: Design, report: HeadlineReport): Answer {
 const describeGuess = (guess: DecidingGuess | null): string | null => guess && `This assumes ${formatGuess(guess)}.`;
 
 const failureTitles: Readonly<Record<string, string>> = {
-  "Unbounded loop": "Calls loop forever",
-  Failing: "Requests fail",
-  Overloaded: "Requests fail",
-  Unstable: "Retries make this design unstable",
-  "May be unstable": "Retries may make this design unstable",
+  [failureLabels.loop]: "Calls loop forever",
+  [failureLabels.failing]: "Requests fail",
+  [failureLabels.overloaded]: "Requests fail",
+  [failureLabels.unstable]: "Retries make this design unstable",
+  [failureLabels.mayBeUnstable]: "Retries may make this design unstable",
 };
 
 function failureOf(design: Design, report: HeadlineReport): Answer {
@@ -158,8 +159,7 @@ function failureOf(design: Design, report: HeadlineReport): Answer {
   const verdict = formatVerdict(design, report);
   const problem = failureTitles[verdict] ?? verdict;
   const node = collapse?.node ?? failing?.timeout?.callee;
-  // A name or "p99" keeps its case.
-  const detail = `${formatFailure(design, report)}.`.replace(/^(availability of|monthly cost is) /, capitalize);
+  const detail = `${formatFailure(design, report, true)}.`;
   return {
     tone: overload || verdictStatus(design, report) === "missed" ? "over" : "near",
     title: overload?.node ? `${problem}, and ${describeOverloaded(design, report, overload.node)}.` : `${problem}.`,

@@ -33,7 +33,7 @@ export function changesOf(fits: readonly Fit[], step: number): readonly AppliedR
     const { type, tradeOff } = finals.find((each) => each.type === "quota") ?? required(finals[0], "remedy");
     const horizon = `${type === "quota" ? ", enough for" : " by"} ${formatMultiple(trial.load)}`;
     const followsLoad = isGradual(first.remedy) && trial.load > 1;
-    const title = joinTitles(unique(finals.map((each) => each.title))) + (followsLoad ? horizon : "");
+    const title = joinTitles(finals) + (followsLoad ? horizon : "");
     return { ...first, remedy: { ...first.remedy, type, title, tradeOff } };
   });
   // Components that share a quota each ask for it.
@@ -56,15 +56,12 @@ function lineKey(change: AppliedRemedy): string {
   return type === "quota" || type === "units" ? `vendor ${membersOf(change.remedy)[0]}` : changeKey(change);
 }
 
-/** Joins titles around the words that they share: "Request 10 read units and 5 write units for Orders". */
-function joinTitles(titles: readonly string[]): string {
-  const [first = "", ...others] = titles;
-  const start = /^\D*/.exec(first)?.[0] ?? "";
-  const end = first.includes(" for ") ? first.slice(first.indexOf(" for ")) : "";
-  if (
-    !others.every((title) => title.startsWith(start) && title.endsWith(end)) ||
-    end.length + start.length > first.length
-  )
-    return joinWithAnd([first, ...others.map(inSentence)]);
-  return start + joinWithAnd(titles.map((title) => title.slice(start.length, title.length - end.length))) + end;
+/** Joins titles that differ only in their amounts: "Scale Orders to 10 read units and 5 write units". */
+function joinTitles(texts: readonly RemedyText[]): string {
+  const { title, amount } = required(texts[0], "remedy");
+  const isAlike = (other: RemedyText): boolean => other.title.replace(other.amount ?? "", amount ?? "") === title;
+  if (amount !== undefined && texts.every(isAlike))
+    return title.replace(amount, joinWithAnd(unique(texts.flatMap((text) => text.amount ?? []))));
+  const others = unique(texts.map((text) => text.title)).slice(1);
+  return joinWithAnd([title, ...others.map(inSentence)]);
 }

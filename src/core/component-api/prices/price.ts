@@ -35,10 +35,12 @@ export function meanPrice({ value, tiers = [] }: Price, quantity: number): numbe
 }
 
 export const customPriceSource = "Set in this design.";
+/** Starts the source of every estimated price. */
+export const estimateLabel = "Estimate";
 
 /** Classifies the text of a source. Without a year and month, a price can't be checked, so it counts as an estimate. */
 export function citePrice(source: string): PriceCitation {
   if (source === customPriceSource) return { status: "custom", source };
-  const date = source.startsWith("Estimate") ? undefined : /\b20\d\d-\d\d\b/.exec(source)?.[0];
+  const date = source.startsWith(estimateLabel) ? undefined : /\b20\d\d-\d\d\b/.exec(source)?.[0];
   return date === undefined ? { status: "estimate", source } : { status: "sourced", source, date };
 }

@@ -2,6 +2,7 @@ import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
 import type { Style } from "../style/style.ts";
 import type { Size } from "./box.ts";
+import { labelPhrases } from "./label-phrases.ts";
 import type { LabelSize } from "./place-labels.ts";
 import { textWidth } from "./text-width.ts";
 import { breakLines, breakPolicies, wrapParagraph } from "./wrap-text.ts";
@@ -40,16 +41,21 @@ export function stepScaleAt(unitsPerPixel: number): number {
   return Math.min(1.6, (unitsPerPixel * 8) / labelFont.size);
 }
 
+const abbreviations: readonly (readonly [RegExp, string])[] = [
+  [new RegExp(String.raw`% ${labelPhrases.ofRequests}\b`), "%"],
+  [new RegExp(String.raw`([\d,.]+) ${labelPhrases.perRequest}\b`), "×$1"],
+  [new RegExp(String.raw`\b${labelPhrases.miss}\b`), "on miss"],
+  [new RegExp(String.raw`\b${labelPhrases.hit}\b`), "on hit"],
+  [new RegExp(String.raw`\b${labelPhrases.writeOrMiss}\b`), "write or miss"],
+  [new RegExp(String.raw`\b${labelPhrases.writeOrHit}\b`), "write or hit"],
+];
+
 /**
  * Returns the ways to wrap a label, from widest to narrowest: one line if it's short, then balanced lines that break at
  * spaces. Abbreviated forms come last, for closely spaced components, unless they would change the user's `name`.
  */
 export function labelShapes(label: string, scale = 1, name = ""): readonly LabelShape[] {
-  const short = label
-    .replace(/% of requests\b/, "%")
-    .replace(/([\d,.]+) per request\b/, "×$1")
-    .replace(/\bon cache (miss|hit)\b/, "on $1")
-    .replace(/\bon (write or (?:miss|hit))\b/, "$1");
+  const short = abbreviations.reduce((text, [pattern, shorter]) => text.replace(pattern, shorter), label);
   if (short === label || (label.includes(name) && !short.includes(name))) return wrappedShapes(label, scale);
   // A short phrase reads better abbreviated than on three lines.
   const full = wrappedShapes(label, scale).filter(({ lines }) => lines.length < 3 || label.length > maxLineChars);

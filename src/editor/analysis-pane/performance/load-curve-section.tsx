@@ -12,6 +12,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { metricColumn } from "#src/io/report/document.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
@@ -26,7 +27,7 @@ type View = (typeof views)[number]["value"];
 
 /** Almost every curve has a knee, so reserving its row keeps the content below still. */
 const pendingKneeRow = {
-  Metric: { text: kneeText.label, note: kneeText.detail },
+  [metricColumn]: { text: kneeText.label, note: kneeText.detail },
   "Total traffic": { text: "…" },
 };
 
@@ -43,7 +44,7 @@ export function LoadCurveSection(props: JourneyViewProps) {
   const thresholds = loadThresholds(props, curve === null ? null : findKneeLoad(curve, journey.id));
   const peakRate = peakRateOf(report);
   const rows = thresholds.map(({ label, detail, load, metric }) => ({
-    Metric: { text: label, note: detail },
+    [metricColumn]: { text: label, note: detail },
     "Total traffic": {
       text: formatThroughput(report, load * peakRate),
       value: load,

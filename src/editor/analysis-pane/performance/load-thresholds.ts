@@ -41,9 +41,7 @@ export function loadThresholds(
   if ((loadLimit?.cause === "latency" || isEarlyStorm || isEjection) && (maxLoadOf(report, report) ?? 0) > 0) {
     thresholds.push({
       label: isScalable ? "Max without scaling" : "Max throughput",
-      detail: isEarlyStorm
-        ? "a retry storm starts within a day"
-        : formatLimitCause(design, report, loadLimit).replace(/^the /, ""),
+      detail: isEarlyStorm ? "a retry storm starts within a day" : formatLimitCause(design, report, loadLimit, ""),
       load: loadLimit.load,
       ...(!isScalable && { metric: { of: "design", figure: "maxThroughput" } }),
       // Two markers this close would be drawn on top of each other.

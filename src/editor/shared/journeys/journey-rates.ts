@@ -7,6 +7,7 @@ import { serviceSharesOf } from "#src/analysis/paths/service-shares.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { type TrafficCell, trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { labelPhrases } from "#src/core/design/geometry/label-phrases.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { listedCalls } from "#src/core/design/route.ts";
@@ -100,6 +101,7 @@ function setCountOf(edge: DesignEdge, journey?: Journey): number | null {
 
 /** Whether a label already says what the user set, such as "10% of requests". */
 export function showsRate(label: string, { count, perSecond, cell }: JourneyRate): boolean {
-  const hasCount = count !== null && cell === null && /%|per request/.test(label);
+  const hasAmount = label.includes("%") || label.includes(labelPhrases.perRequest);
+  const hasCount = count !== null && cell === null && hasAmount;
   return hasCount || label.split(", ").includes(formatRate(perSecond));
 }

@@ -6,7 +6,7 @@ import {
   type WhatIfQuestion,
   whatIfHeading,
 } from "#src/core/results/what-if-answer.ts";
-import { type Blocks, type RichCell, strong, text, titledList } from "../document.ts";
+import { type Blocks, metricColumn, type RichCell, strong, text, titledList } from "../document.ts";
 import { changeCell, dataTable } from "./data-table.ts";
 
 /** The fields that the library's public answer also has. */
@@ -21,7 +21,7 @@ export function answerTable({ rows, question, premise }: Answer): Blocks {
   return dataTable(
     "Before and after",
     rows.map(({ label, subject = "", now, whatIf, withFixes }) => ({
-      Metric: { text: label, note: subject, ...(subject !== "" && { inlineNote: subject }) },
+      [metricColumn]: { text: label, note: subject, ...(subject !== "" && { inlineNote: subject }) },
       [premise ? "No outage" : "Now"]: toCell(now),
       [whatIfHeading(question)]: toCell(whatIf),
       "With fixes": withFixes === undefined ? "" : toCell(withFixes),

@@ -13,7 +13,7 @@ import type { Verdict } from "#src/core/results/verdict-report.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
 import { formatCostPair, formatLatencyChange } from "#src/core/util/precision.ts";
-import { type Blocks, strong, titledList } from "../document.ts";
+import { type Blocks, metricColumn, strong, titledList } from "../document.ts";
 import { changeCell, dataTable, type TableRow } from "./data-table.ts";
 
 const maxContributors = 3;
@@ -34,7 +34,7 @@ export function capacityBlocks(design: Design, plan: InstancePlan): Blocks {
   const { before, after } = plan;
   const costs = formatCostPair(before.monthlyCost, after.monthlyCost, after.costDigits);
   const row = (metric: string, [first = "", second = ""]: readonly string[]): TableRow => ({
-    Metric: metric,
+    [metricColumn]: metric,
     Now: first,
     Planned: changeCell(second),
   });

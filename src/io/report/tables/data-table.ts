@@ -9,7 +9,16 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
-import { type Blocks, type Cell, caption, heading, type RichCell, type TableBlock, table } from "../document.ts";
+import {
+  type Blocks,
+  type Cell,
+  caption,
+  heading,
+  metricColumn,
+  type RichCell,
+  type TableBlock,
+  table,
+} from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 
 /** A table row, with its cells by column title. */
@@ -29,7 +38,7 @@ export function titledTable(title: string, rows: readonly TableRow[], ...sentenc
 export function factTable(label: string, facts: TableRow): readonly TableBlock[] {
   return dataTable(
     label,
-    Object.entries(facts).flatMap(([name, value]) => (value === "" ? [] : { Metric: name, Value: value })),
+    Object.entries(facts).flatMap(([name, value]) => (value === "" ? [] : { [metricColumn]: name, Value: value })),
   );
 }
 

@@ -4,6 +4,7 @@ import { borrowsPrices } from "#src/core/component-api/deployment/product-cost.t
 import {
   citePrice,
   customPriceSource,
+  estimateLabel,
   meanPrice,
   type Price,
   type PriceList,
@@ -81,7 +82,8 @@ function sellerOf(use: ResourceUse, { vendor }: PriceBasis): Seller | undefined 
 }
 
 function estimatedFrom(source: string, reason: string): string {
-  return `Estimate: ${reason} ${capitalize(source.replace(/^Estimate: /, ""))}`;
+  const basis = source.replace(new RegExp(`^${estimateLabel}: `), "");
+  return `${estimateLabel}: ${reason} ${capitalize(basis)}`;
 }
 
 function discountedSource(source: string, { id, discount, source: reason }: PurchaseOption): string {
@@ -157,8 +159,9 @@ function listSource(prices: Prices | undefined, { resource, isBorrowed }: Resour
   const list = priceListOf(prices, vendor);
   const { region, date, source, isEstimate } = list.prices[resource];
   const text = `${list.title}, ${region}, ${date}. ${source}`;
-  if (isEstimate) return `Estimate: ${text}`;
-  return isBorrowed || (vendor && priceLists[vendor] !== list) ? `Estimate: a typical service's price. ${text}` : text;
+  if (isEstimate) return `${estimateLabel}: ${text}`;
+  const isTypical = isBorrowed || (vendor && priceLists[vendor] !== list);
+  return isTypical ? `${estimateLabel}: a typical service's price. ${text}` : text;
 }
 
 /**

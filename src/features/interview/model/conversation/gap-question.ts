@@ -20,7 +20,8 @@ function describeGap(gap: Gap, recording: Recording): string {
   if (condition?.result.holds !== false) return `${title}.`;
   if (condition.result.isOfOverload && condition.test.type === "finding") return `At peak load, ${title}.`;
   const tests = flattenTest(condition.test);
-  if (/ has no /.test(title) || tests.some(({ type }) => type === "setting")) return describeMissing(gap, recording);
+  if (condition.result.isMissing || tests.some(({ type }) => type === "setting"))
+    return describeMissing(gap, recording);
   return tests.every(canQuote) ? `${title}. The requirement is “${condition.says}”.` : `${title}.`;
 }
 

@@ -127,6 +127,7 @@ function assumeSyncReplication(analyzed: AnalyzedDesign, parts: readonly string[
       holds: false,
       at: [single.id],
       found: `${nodeName(design, single.id)} has no replica`,
+      isMissing: true,
       cause: `outage ${single.id}`,
     };
   if (stores.some((node) => userSettings(node)["replication"] === "asynchronous")) return null;

@@ -36,7 +36,12 @@ export function checkNodeCount(test: TestOfType<"has">, analyzed: AnalyzedDesign
     if (idle !== undefined && minCount > 0) return offRouteFailure(analyzed, idle, journey);
     // Highlight the nodes on the journey's path to show where the required component is missing.
     const at = journey === undefined ? [] : [...findReachedNodes(analyzed, journey, "waited-for")];
-    return { holds: minCount === 0, at, found: `${subject} has no ${formatPatterns(analyzed, parts)}` };
+    return {
+      holds: minCount === 0,
+      at,
+      found: `${subject} has no ${formatPatterns(analyzed, parts)}`,
+      isMissing: true,
+    };
   }
   const at = idsOf(matches);
   return (

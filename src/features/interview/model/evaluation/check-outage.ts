@@ -82,7 +82,12 @@ export function checkOutage(
     return { holds: true, at: [journey], found, supposed: outageEffects };
   }
   if (worst === undefined)
-    return { holds: false, at: [journey], found: `The design has no ${formatPatterns(analyzed, parts)}` };
+    return {
+      holds: false,
+      at: [journey],
+      found: `The design has no ${formatPatterns(analyzed, parts)}`,
+      isMissing: true,
+    };
   const { target, scope, effects } = worst.loss;
   const impact = findById(worst.journeys, journey);
   const after = impact?.after;

@@ -40,6 +40,8 @@ export interface CheckResult {
    * Set if the condition fails because the design is overloaded, so that such failures can be grouped under one cause.
    */
   readonly isOfOverload?: true;
+  /** Set if `found` names what the design lacks, which gives the fix away. */
+  readonly isMissing?: true;
   /** For a failed condition: what to change and why, in full sentences. */
   readonly advice?: string;
   /** For a failed condition: a key that is equal for conditions with the same root cause. */

@@ -64,6 +64,7 @@ export function findMissingRole(test: Test, analyzed: AnalyzedDesign): CheckResu
     holds: false,
     at,
     found: `The design has no ${formatPatterns(analyzed, parts)}`,
+    isMissing: true,
     cause: `missing ${parts.join()}`,
   };
 }
