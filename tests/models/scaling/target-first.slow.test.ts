@@ -115,6 +115,14 @@ test("requests all of a vendor's limits in one line", () => {
   ]);
 });
 
+test("joins a vendor's limits if the component's name has a digit", () => {
+  const sketch = sketchFrom("users 40/s 30% writes -> api -> orders2 (dynamodb)");
+  const design = updateNode(sketch, "orders2", { capacityMode: "provisioned", readUnits: 40, writeUnits: 40 });
+  expect(titlesOf(design, 100)).toEqual([
+    expect.stringMatching(/^Scale orders2 to [\d,]+\sread units and [\d,]+\swrite units/),
+  ]);
+});
+
 test("a pooler passes on the writes that end a call loop", () => {
   const design = sketchFrom("users writes 500/s -> api x60 -> postgres; postgres ~> worker; worker writes to postgres");
   const { steps, metrics } = planOf(design, 1);
