@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { runCli } from "#tests/support/run-cli.ts";
 import { runInProcess } from "#tests/support/run-in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-compare-"));
@@ -25,4 +26,11 @@ test("compares every proposal of one file, and fails the check for the one that 
 test("rejects one file that has no proposals", async () => {
   const result = await runInProcess(["compare", writeDesign()]);
   expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining("has no proposals") });
+});
+
+test("reports no rename if the old version comes from standard input", () => {
+  const path = writeDesign();
+  const { status, stdout } = runCli(["compare", "-", path], { input: readFileSync(path, "utf8") });
+  expect(status).toBe(0);
+  expect(stdout).not.toContain("Untitled design");
 });

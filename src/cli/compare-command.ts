@@ -6,6 +6,7 @@ import { today } from "#src/api/options.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { selectCompared } from "#src/api/select-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
@@ -41,9 +42,10 @@ export async function compare(oldFile: string, newFile: string, options: Compare
   const page = areFolders ? names[selected] : undefined;
   const isPaired = page !== undefined && (names.length > 1 || (await openInput(newFile, { page })).opened.ok);
   const after = await analyzeFile(newFile, isPaired ? { ...options, page } : options);
-  // A folder names its design, and that name isn't a change.
-  if (before.source && after.source && [oldFile, newFile].some(isFolder))
-    before.design = { ...before.design, name: after.design.name };
+  // A folder names its design and standard input can't, so neither name is a change.
+  const isNamedByFolder = before.source && after.source && [oldFile, newFile].some(isFolder);
+  const isUnnamedInput = oldFile === "-" && before.design.name === defaultDesignName;
+  if (isNamedByFolder || isUnnamedInput) before.design = { ...before.design, name: after.design.name };
   const scope = areFolders ? await compareEnvironments([before, after], options) : undefined;
   await writeDocument(options.out, buildComparison(before, { ...after, logos: allLogos }, today(), scope), options);
   const fails = failsCheck(before, after, newFile, options) || scope?.hasRegression;
