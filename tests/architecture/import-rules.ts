@@ -47,11 +47,17 @@ export function findTestHelpers(
 function checkTarget(source: SourceLocation, target: ImportTarget): string | null {
   if (target.type === "unresolved") return target.message;
   if (target.type === "package") return checkPackage(source, target.name);
+  if (isManualPage(source, target.path)) return null;
   const location = locate(target.path);
   if (location === null) return checkNonSourceFile(source, target.path);
   if (isTest(target.path) && !isTest(source.path)) return "only tests may import a test";
   if (extendsPane(source, location)) return null;
   return checkLayers(source, location) ?? checkModules(source, location);
+}
+
+/** The manual shows `docs/`, and the Markdown pages beside the code. */
+function isManualPage({ path }: SourceLocation, target: string): boolean {
+  return path.startsWith("src/editor/manual/") && (target.startsWith("docs/") || target.endsWith(".md"));
 }
 
 function extendsPane(source: SourceLocation, target: SourceLocation): boolean {
@@ -77,7 +83,6 @@ function checkNonSourceFile({ path, layer }: SourceLocation, target: string): st
     ((isManifest || isDoc) && (layer.runsOnNode || isTest(path))) ||
     // The io layer reads package.json, because reports include the app version.
     (isManifest && layer.name === "io") ||
-    (isDoc && path.startsWith("src/editor/manual/")) ||
     (target.startsWith("public/") && path.endsWith(".html"));
   return isAllowed ? null : `${layer.name} may not import ${target}`;
 }
