@@ -2,9 +2,11 @@ import { Fragment } from "react";
 import { computeEstimates } from "#src/analysis/planning/estimates/compute-estimates.ts";
 import type { EstimateRow } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
+import { designName, toStoredName } from "#src/core/design/names.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
-import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
 import { FieldRow } from "./field-row.tsx";
@@ -14,6 +16,7 @@ import styles from "./journey-inspector.module.css";
 /** Edits the design's name and its requirements, with the estimates that follow from them. */
 export function DesignInspector() {
   const design = useDesign();
+  const name = useSession((state) => designName(state.stored));
   const { run } = useSessionCommands();
   const rows = computeEstimates(design.requirements, null).flatMap((group) => group.rows);
   const estimates = (...ids: readonly string[]): readonly EstimateRow[] => rows.filter(({ id }) => ids.includes(id));
@@ -22,9 +25,9 @@ export function DesignInspector() {
       <FieldRow isWide>
         <TextField
           label="Design name"
-          value={design.name}
-          ifEmpty={(before) => before}
-          onCommit={(name) => (name.trim() === "" ? null : run("Rename design", renameDesign, { name }))}
+          value={design.name === defaultDesignName ? "" : name}
+          placeholder={name}
+          onCommit={(text) => run("Rename design", renameDesign, { name: toStoredName(text) })}
         />
       </FieldRow>
       <InspectorSection title="SLOs and budget">
