@@ -136,3 +136,16 @@ test("the home page opens templates from the command palette, sorts designs, and
   await page.getByRole("region", { name: "Sharding" }).getByRole("button", { name: /Goal/ }).click();
   await expect(page.getByRole("region", { name: "Goal" })).toContainText("The design handles 3× peak load");
 });
+
+test("the Practice page starts a failure drill or a goal on the user's own design", async ({ page }) => {
+  await openTemplate(page);
+  async function start(name: string): Promise<void> {
+    await page.goto("/#/practice");
+    await page.getByRole("tab", { name: "Five-minute practice" }).click();
+    await page.getByRole("button", { name }).click();
+  }
+  await start("Start failure drill");
+  await expect(page.getByRole("dialog", { name: "Failure drill" }).getByRole("heading", { level: 3 })).toBeVisible();
+  await start("Set a goal");
+  await expect(page.getByRole("region", { name: "Goal" }).getByLabel("Condition", { exact: true })).toBeVisible();
+});

@@ -1,8 +1,11 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { addListener } from "#src/core/util/listeners.ts";
+import { sortedDesigns } from "#src/editor/home/sort-designs.ts";
+import type { DesignSummary } from "#src/editor/session/ports.ts";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { PracticeOverview } from "#src/features/interview/ui/practice/practice-overview.tsx";
-import { hashOf } from "../route.ts";
+import { hashOf, navigate } from "../route.ts";
+import { storage } from "../services.ts";
 import { beginInterview, interviewRouteOf, isSoloAttempt, listInterviews, removeInterview } from "./interviews.ts";
 import { startExercise } from "./start-exercise.ts";
 import { interviewListeners } from "./unsaved-interviews.ts";
@@ -14,6 +17,9 @@ export function PracticeScreen(): ReactNode {
     refresh();
     return addListener(interviewListeners, refresh);
   }, []);
+  const [designs, setDesigns] = useState<readonly DesignSummary[]>([]);
+  useEffect(() => storage.watch(setDesigns), []);
+  const activeDesigns = designs.filter(({ trashedAtMs }) => trashedAtMs === null);
   // The suggestion and the past interviews would otherwise move the questions during a click.
   if (interviews === null) return <p role="status">Loading…</p>;
   return (
@@ -24,6 +30,9 @@ export function PracticeScreen(): ReactNode {
         hashOf(view === "board" ? interviewRouteOf(interview) : { screen: "interview", id: interview.recording.id })
       }
       setupHrefOf={(practiceQuestion) => hashOf({ screen: "home", practiceQuestion })}
+      designs={sortedDesigns(activeDesigns, "changed")}
+      onDrill={(id) => navigate({ screen: "design", id, overlay: "practice" })}
+      onGoal={(id) => navigate({ screen: "design", id, overlay: "goal" })}
       onStart={beginInterview}
       onExercise={startExercise}
       onRemove={removeInterview}

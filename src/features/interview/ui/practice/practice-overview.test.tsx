@@ -4,19 +4,27 @@ import { userEvent } from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { renderPage } from "#tests/support/dom/render-page.tsx";
-import { click, expectText, find } from "#tests/support/dom/user.ts";
+import { choose, click, expectText, find } from "#tests/support/dom/user.ts";
 import { startRecording } from "#tests/support/interview/recording.ts";
 import { PracticeOverview } from "./practice-overview.tsx";
 
 async function openPractice(attempts: readonly StoredInterview[] = []) {
   const onStart = vi.fn(async () => {});
   const onExercise = vi.fn(async () => {});
+  const onDrill = vi.fn();
+  const onGoal = vi.fn();
   renderPage(
     <PracticeOverview
       interviews={attempts}
       attempts={attempts}
       hrefOf={({ recording }) => `#review/${recording.question.id}`}
       setupHrefOf={(id) => `#setup/${id}`}
+      designs={[
+        { id: "shop", name: "Shop" },
+        { id: "chat", name: "Chat" },
+      ]}
+      onDrill={onDrill}
+      onGoal={onGoal}
       onStart={onStart}
       onExercise={onExercise}
       onRemove={() => expect.unreachable()}
@@ -32,7 +40,7 @@ async function openPractice(attempts: readonly StoredInterview[] = []) {
         showsMetrics: false,
       }),
     );
-  return { onExercise, expectStart };
+  return { onExercise, onDrill, onGoal, expectStart };
 }
 
 const rows = (): HTMLElement[] => [...screen.getByLabelText("Questions").querySelectorAll("li")];
@@ -104,4 +112,14 @@ test("an exercise starts in one click, and a repair question takes the shortest 
   );
   await userEvent.click(replication.getByRole("button", { name: /^Lost writes after failover/ }));
   await expectStart("failover-lost-writes", "mid", 30);
+});
+
+test("a drill or a goal starts on the latest design, or on the chosen one", async () => {
+  const { onDrill, onGoal } = await openPractice();
+  await userEvent.click(screen.getByText("Five-minute practice"));
+  await click("button", "Start failure drill");
+  expect(onDrill).toHaveBeenCalledExactlyOnceWith("shop");
+  await choose("Your design", "Chat");
+  await click("button", "Set a goal");
+  expect(onGoal).toHaveBeenCalledExactlyOnceWith("chat");
 });

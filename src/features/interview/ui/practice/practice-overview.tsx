@@ -12,10 +12,14 @@ import { PastInterviews, type PastInterviewsProps } from "../history/past-interv
 import { type InterviewSetup, loadPreferences, persistPreferences } from "../start/interview-setup.ts";
 import { useStartQuestion } from "../start/use-start-question.ts";
 import { ExerciseList, type ExerciseListProps } from "./exercise-list.tsx";
+import { OwnDesignPractice, type OwnDesignPracticeProps } from "./own-design-practice.tsx";
 import styles from "./practice.module.css";
 import { QuestionList } from "./question-list.tsx";
 
-interface PracticeOverviewProps extends PastInterviewsProps, Pick<ExerciseListProps, "onExercise"> {
+interface PracticeOverviewProps
+  extends PastInterviewsProps,
+    OwnDesignPracticeProps,
+    Pick<ExerciseListProps, "onExercise"> {
   /** The user's finished solo interviews, newest first. */
   readonly attempts: readonly StoredInterview[];
   /** Returns the link to a question's start dialog. With an empty ID, the user chooses or types the question. */
@@ -48,10 +52,13 @@ export function PracticeOverview(props: PracticeOverviewProps): ReactElement {
     />
   );
   const exercises = (
-    <ExerciseList
-      onRepair={(id) => start(id, { ...preferences, minutes: interviewLengths[0] })}
-      onExercise={props.onExercise}
-    />
+    <>
+      <OwnDesignPractice designs={props.designs} onDrill={props.onDrill} onGoal={props.onGoal} />
+      <ExerciseList
+        onRepair={(id) => start(id, { ...preferences, minutes: interviewLengths[0] })}
+        onExercise={props.onExercise}
+      />
+    </>
   );
   return (
     <>
