@@ -8,14 +8,14 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
 import { applyKindFromName } from "#src/editor/shared/components/apply-kind-from-name.ts";
-import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
+import { KindList } from "#src/editor/shared/components/kind-list.tsx";
 import { defaultNodeName, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/components/product-commands.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
-import { Menu } from "#src/editor/widgets/menu.tsx";
+import { Popover } from "#src/editor/widgets/popover.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
@@ -58,7 +58,7 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
       </FieldRow>
       {kind.isContainer ? null : <DescriptionField node={node} />}
       <div className={styles["actions"]}>
-        <KindMenuButton node={node} label="Change type" />
+        <KindButton node={node} label="Change type" />
         <Button size="small" icon={<BookOpen />} onClick={() => setPageOpen(true)}>
           How it's modeled
         </Button>
@@ -81,16 +81,17 @@ export function DescriptionField({ node }: Pick<NodeProps, "node">): JSX.Element
   );
 }
 
-export function KindMenuButton({ node, label }: { readonly node: DesignNode; readonly label: string }): JSX.Element {
+export function KindButton({ node, label }: { readonly node: DesignNode; readonly label: string }): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  const trigger = (
+    <Button size="small" icon={<Replace />}>
+      {label}
+    </Button>
+  );
   return (
-    <Menu
-      trigger={
-        <Button size="small" icon={<Replace />}>
-          {label}
-        </Button>
-      }
-      items={<KindEntries node={node} />}
-    />
+    <Popover label={`Component type of ${recordName(node)}`} trigger={trigger} open={isOpen} onOpenChange={setOpen}>
+      <KindList node={node} onClose={() => setOpen(false)} />
+    </Popover>
   );
 }
 

@@ -19,7 +19,7 @@ import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
 import { MachinePicker } from "./machine-picker.tsx";
 import type { NodeProps } from "./node-identity.tsx";
-import { KindMenuButton } from "./node-identity.tsx";
+import { KindButton } from "./node-identity.tsx";
 import { NodeList } from "./node-list.tsx";
 import { choicesOf, countSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";
@@ -72,7 +72,7 @@ export function CapacityInputs(props: NodeInputsProps): JSX.Element {
       {names.length === 0 ? (
         <div className={styles["bar"]}>
           <span className={styles["quiet"]}>A component has no capacity or latency until it has a type.</span>
-          <KindMenuButton node={node} label="Choose type" />
+          <KindButton node={node} label="Choose type" />
         </div>
       ) : null}
       <Counts {...props} names={counts} />

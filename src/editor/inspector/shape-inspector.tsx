@@ -7,7 +7,7 @@ import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorFrame } from "./inspector-frame.tsx";
-import { DescriptionField, KindMenuButton, type NodeProps } from "./node-identity.tsx";
+import { DescriptionField, KindButton, type NodeProps } from "./node-identity.tsx";
 
 export function ShapeInspector({ node }: NodeProps): JSX.Element {
   const { run } = useSessionCommands();
@@ -16,7 +16,7 @@ export function ShapeInspector({ node }: NodeProps): JSX.Element {
     <InspectorFrame title={name || capitalize(shape)} subtitle="Shape">
       <p className={styles["quiet"]}>This shape and its connections carry no traffic until you choose a type.</p>
       <div className={styles["actions"]}>
-        <KindMenuButton node={node} label="Choose type" />
+        <KindButton node={node} label="Choose type" />
       </div>
       <FieldRow isWide>
         <TextField

@@ -5,7 +5,6 @@ import { containerTypeOf, setContainerType } from "#src/analysis/editing/drawing
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
-import { KindEntries } from "#src/editor/shared/components/kind-entries.tsx";
 import { toolNameOf } from "#src/editor/shared/components/node-creation.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
@@ -17,6 +16,7 @@ import { Stepper } from "#src/editor/widgets/fields/stepper.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { containerTypes } from "../insert/drawn-types.ts";
+import { openKindPicker } from "../keyboard/focused-canvas-actions.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
 import styles from "./selection-bar.module.css";
 
@@ -89,13 +89,14 @@ function ComponentControls({ node }: { readonly node: DesignNode }): ReactElemen
 }
 
 function KindButton({ node, children }: { readonly node: DesignNode; readonly children: ReactNode }): ReactElement {
+  const tools = useCanvasTools();
   const label = `Component type: ${node.shape ? "None" : catalog.get(node.kind)?.title}`;
-  return <Menu trigger={menuButton(label, children)} items={<KindEntries node={node} />} />;
+  return menuButton(label, children, () => openKindPicker(tools, node.id));
 }
 
-function menuButton(label: string, content: ReactNode): ReactElement {
+function menuButton(label: string, content: ReactNode, onClick?: () => void): ReactElement {
   return (
-    <Button size="small" variant="quiet" aria-label={label} title={label}>
+    <Button size="small" variant="quiet" aria-label={label} title={label} onClick={onClick}>
       {content} <ChevronDown />
     </Button>
   );

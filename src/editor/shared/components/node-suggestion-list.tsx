@@ -13,18 +13,20 @@ interface NodeSuggestionListProps {
   /** The list heading, such as "Suggested after Kafka". */
   readonly heading: string;
   readonly find: (query: string) => readonly NodeSuggestion[];
+  /** Chooses the types under "All components". By default, they are those that can be called. */
+  readonly isListed?: (kind: string) => boolean;
   /** Reports the highlighted suggestion, or null if nothing is highlighted. */
   readonly onHighlight: (choice: NodeSuggestion | null) => void;
   readonly onSelect: (choice: NodeSuggestion) => void;
 }
 
 /** A list of components to add. Typing filters it, the arrow keys move the highlight, and Enter selects. */
-export function NodeSuggestionList({ heading, find, onHighlight, onSelect }: NodeSuggestionListProps) {
+export function NodeSuggestionList({ heading, find, isListed, onHighlight, onSelect }: NodeSuggestionListProps) {
   const input = useRef<HTMLInputElement>(null);
   const [query, setQuery] = useState("");
   const [highlightedKey, setHighlightedKey] = useState("");
   const [showsAll, setShowsAll] = useState(false);
-  const choices = showsAll && query === "" ? allSuggestions() : find(query);
+  const choices = showsAll && query === "" ? allSuggestions(isListed) : find(query);
   const isShort = !showsAll && query === "";
   // The best match is highlighted until the user highlights another with the arrow keys or the pointer.
   const current =

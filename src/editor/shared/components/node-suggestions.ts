@@ -63,10 +63,10 @@ export function likelySuccessorKinds(design: Design, from: string): readonly str
   );
 }
 
-/** Returns every callable component type, sorted by title, for users who browse instead of typing. */
-export function allSuggestions(): readonly NodeSuggestion[] {
+/** Returns component types sorted by title, for users who browse instead of typing. */
+export function allSuggestions(isListed: (kind: string) => boolean = isCallable): readonly NodeSuggestion[] {
   return [...catalog.values()]
-    .filter(({ id }) => isCallable(id))
+    .filter(({ id }) => isListed(id))
     .map(({ id, title }) => newNodeSuggestion({ kind: id }, title, ""))
     .sort((one, other) => one.title.localeCompare(other.title, "en"));
 }
