@@ -24,8 +24,8 @@ test("choosing a machine takes three actions, and gives the capacity and cost th
   const input = new InputCounter(page);
   await input.clickOn(componentNode(page, "Menu Postgres"));
   await expect(machine).toContainText("assumed");
-  await openInspectorGroup(page, "Utilization");
-  await openInspectorGroup(page, "Monthly cost");
+  await openInspectorGroup(page, "Metrics");
+  await openInspectorGroup(page, "Cost");
   const [oldCapacity, oldCost] = [await capacity.innerText(), await cost.innerText()];
   await input.clickOn(machine);
   const option = page.getByRole("option", { name: /^db\.r6i\.xlarge/ });

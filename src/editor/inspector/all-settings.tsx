@@ -11,6 +11,7 @@ import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
+import { NodeBill, useBill } from "./node-usage.tsx";
 import { groupSettings, searchSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";
 import type { SettingsForm } from "./settings-form.ts";
@@ -26,7 +27,10 @@ interface AllSettingsProps {
 
 const costOverride = { name: "monthlyCost", title: "Monthly cost override", group: "Cost", help: "price" };
 
-/** Searches a component's settings. Until it gets the focus, it lists only the groups in which the user set a value. */
+/**
+ * Searches a component's settings. Until it gets the focus, it lists only the cost and the groups in which the user
+ * set a value.
+ */
 export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): JSX.Element {
   const [query, setQuery] = useState("");
   const [isBrowsing, setBrowsing] = useState(false);
@@ -37,7 +41,11 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
   useEffect(() => (isBrowsing ? showResults() : undefined), [isBrowsing, query]);
   const userValues = userSettings(node);
   const groups = new Map(groupSettings(form.fields, shown));
-  if (hasCost && !groups.has("Cost")) groups.set("Cost", []);
+  const bill = useBill(node.id);
+  const costFields = groups.get("Cost") ?? [];
+  // Cost goes last, next to the metrics.
+  if (groups.delete("Cost") || hasCost || bill !== null) groups.set("Cost", costFields);
+  const billProps = bill && { summary: bill.total, result: <NodeBill node={node} bill={bill} />, isHidden: false };
   const matches =
     query.trim() === "" ? null : searchSettings([...form.fields, ...(hasCost ? [costOverride] : [])], query);
   return (
@@ -65,6 +73,7 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
                   fields={fields}
                   {...(fields.length === 0 && { summary: costOverride.title })}
                   isHidden={!isBrowsing && title !== editedGroup && !fields.some(({ name }) => name in userValues)}
+                  {...(title === "Cost" && billProps)}
                 >
                   {title === "Cost" && hasCost ? <CostOverride node={node} /> : null}
                 </SettingsGroup>

@@ -76,6 +76,8 @@ interface InspectorGroupProps {
   readonly title: string;
   /** One line that describes the content. */
   readonly summary?: ReactNode;
+  /** Replaces the summary while the group is open, so that its numbers don't appear twice. */
+  readonly openSummary?: ReactNode;
   /** Keeps the group open, for example while it shows an error. */
   readonly isHeldOpen?: boolean;
   /** Hides the group while it's closed. Its inspector must render `EmptyGroups`, which offers it. */
@@ -87,6 +89,7 @@ interface InspectorGroupProps {
 export function InspectorGroup({
   title,
   summary,
+  openSummary = summary,
   isHeldOpen = false,
   isEmpty = false,
   children,
@@ -125,7 +128,7 @@ export function InspectorGroup({
             {title}
           </button>
         </h3>
-        <span id={summaryId}>{summary}</span>
+        <span id={summaryId}>{isOpen ? openSummary : summary}</span>
         <ChevronDown size={16} aria-hidden="true" data-open={isOpen} />
       </div>
       {isOpen ? (

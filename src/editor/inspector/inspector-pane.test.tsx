@@ -46,7 +46,7 @@ test("offers a type for a plain box, and can use its note as the rationale", asy
   select("Checkout");
   await click("button", "Analyze");
   await click("button", "Choose type");
-  expect(await screen.findByRole("menu")).toBeVisible();
+  expect(await find("combobox", "Change Checkout to")).toBeVisible();
   await userEvent.keyboard("{Escape}");
   expect(screen.queryByRole("button", { name: "Rationale" })).toBeNull();
   await click("button", "Add details");
@@ -54,4 +54,38 @@ test("offers a type for a plain box, and can use its note as the rationale", asy
   expect(await find("button", "Rationale")).toHaveFocus();
   await click("button", "Use text from pinned note");
   expect(await find("textbox", /^Why is this component needed/)).toHaveValue("No seat is sold twice");
+});
+
+test("changes a type with the searchable list, which includes clients and containers", async () => {
+  const { select, node } = await renderEditor(sketchFrom("fans 100/s -> orders api"));
+  select("Orders API");
+  await click("button", "Name and type");
+  await click("button", "Change type");
+  await click("option", "All components");
+  expect(await find("option", "Client")).toBeVisible();
+  await click("option", "Region");
+  expect(node("Orders API").kind).toBe("region");
+
+  await click("button", "Change type");
+  expect(screen.queryByRole("option", { name: "Service" })).toBeNull();
+  await userEvent.keyboard("client{Enter}");
+  expect(node("Orders API").kind).toBe("client");
+});
+
+test("shows utilization and cost in one group each, and each number once", async () => {
+  const { select } = await renderEditor(sketchFrom("fans 1k/s -> api x3"));
+  select("API");
+  const inspector = await find("complementary", "Inspector");
+  await click("searchbox", "All settings");
+  await click("button", "Metrics", inspector);
+  await click("button", "Cost", inspector);
+  const titles = within(inspector).getAllByRole("heading", { name: /cost|utilization|metrics/i });
+  expect(titles.map(({ textContent }) => textContent)).toEqual(["Cost", "Metrics"]);
+  expect(await find("textbox", "Monthly cost override")).toBeVisible();
+
+  const utilization = await find("button", /utilization of API/, inspector);
+  expect(await find("list", "Resources")).toContainElement(utilization);
+  const cost = await find("button", /monthly cost of API/, inspector);
+  const [amount = ""] = /\$[\d,]+/.exec(cost.textContent) ?? [];
+  expect(inspector.textContent.split(amount)).toHaveLength(2);
 });

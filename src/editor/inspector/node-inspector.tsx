@@ -31,7 +31,6 @@ import { NodeMetricsGroup } from "./node-metrics-group.tsx";
 import { NodeRisks } from "./node-risks.tsx";
 import { NodeStatus } from "./node-status.tsx";
 import { NodeSetSection, NodeTargets } from "./node-targets.tsx";
-import { NodeBill, NodeResources } from "./node-usage.tsx";
 import { nodeSettingsForm } from "./settings-form.ts";
 import { ShapeInspector } from "./shape-inspector.tsx";
 import { StoreData } from "./store-data/store-data.tsx";
@@ -83,8 +82,6 @@ function ComponentInspector({ design, node, kind }: NodeProps): JSX.Element {
       <NodeTargets node={node} />
       <ProductInputs node={analyzed} kind={kind} names={names} />
       <AllSettings node={node} form={form} shown={[...names, ...replaced]} hasCost={!kind.isContainer} />
-      <NodeResources id={node.id} />
-      <NodeBill id={node.id} name={name} />
       {kind.isContainer && typeof node.settings?.["cores"] !== "number" ? null : <NodeMetricsGroup node={node} />}
       {canCalibrate(kind) && (
         <MeasurementsGroup target={{ type: "component", id: node.id }} measurements={node.measurements} />

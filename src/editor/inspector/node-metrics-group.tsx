@@ -31,8 +31,9 @@ export function NodeMetricsGroup({ node }: NodeMetricsGroupProps): JSX.Element |
   const summary = useSession((state) => summarizeMetrics(state, node.id));
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(node.id));
   if (summary === null) return null;
+  const liveSummary = live === undefined ? null : summarizeLive(live);
   return (
-    <InspectorGroup title="Metrics" summary={live === undefined ? summary : summarizeLive(live)}>
+    <InspectorGroup title="Metrics" summary={liveSummary ?? summary} openSummary={liveSummary}>
       {replicasPerShardOf(node.settings) > 0 ? (
         <>
           <NodeMetrics node={node} title="Primary only" />
@@ -55,9 +56,8 @@ function summarizeMetrics({ report, design }: SessionState, id: string): string 
   if (row.capacityPerSecond === null) return formatRateOf(row.demandPerSecond);
   const received = row.backlog?.receivedPerSecond;
   const scope = received === undefined ? "" : ` at ${formatRateOf(received)}`;
-  const latency =
-    row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}${scope}`;
-  return `${capitalize(describeUtilization(design, row))}${latency}`;
+  if (row.residenceMs.p99 === null) return capitalize(describeUtilization(design, row));
+  return `p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}${scope}`;
 }
 
 function summarizeLive({ isDown, arrivalsPerSecond, offeredUtilization }: LiveNode): string {

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { imbalanceMetrics } from "#src/analysis/metrics/definitions/imbalance-metrics.ts";
 import { formatInstancesNeeded, nodeMetrics, workloadMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
@@ -17,6 +18,7 @@ import { metricEntries } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
 import { MetricGroup } from "./metric-group.tsx";
+import { hasUtilizationBar, NodeResources } from "./node-usage.tsx";
 
 const capacityMetricIds: readonly MetricNameOf<"node">[] = [
   "demandPerSecond",
@@ -30,10 +32,9 @@ const capacityMetricIds: readonly MetricNameOf<"node">[] = [
   "queueLength",
   "rejectedPerSecond",
   "instancesNeeded",
-  "monthlyCost",
   "availability",
 ];
-const basicMetricIds: readonly MetricNameOf<"node">[] = ["demandPerSecond", "monthlyCost", "availability"];
+const basicMetricIds: readonly MetricNameOf<"node">[] = ["demandPerSecond", "availability"];
 
 /**
  * Renders the metrics that only some components have, such as active instances, imbalance, rate limits, and retry
@@ -74,15 +75,20 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   const { id, name = id } = node;
   const report = useSession((state) => findById(state.report?.nodes, id));
   const load = useSession((state) => state.report?.load ?? 1);
+  const hasLoad = useSession((state) => hasTraffic(state.design));
   if (report === undefined) return null;
   const hasCapacity = report.capacityPerSecond !== null || report.instances !== null;
   const hasInstances = !isVendorScaled(node);
-  const metricIds = capacityMetricIds.filter((metric) => metric !== "instancesNeeded" || hasInstances);
+  const omitted = [!hasInstances && "instancesNeeded", hasLoad && hasUtilizationBar(report) && "utilization"];
+  const metricIds = capacityMetricIds.filter((metric) => !omitted.includes(metric));
   const keys = hasCapacity ? metricIds : basicMetricIds;
   const texts = { instancesNeeded: formatInstancesNeeded(report) };
   return (
     <section className={styles["section"]}>
-      <MetricGroup title={title ?? `Steady state at ${formatMultiple(load)} load`}>
+      <MetricGroup
+        title={title ?? `Steady state at ${formatMultiple(load)} load`}
+        lead={hasLoad && <NodeResources row={report} name={name} />}
+      >
         {metricEntries(nodeMetrics, report, name, keys, { of: "node", id }, texts)}
         {renderOptionalMetrics(report, name, hasInstances)}
       </MetricGroup>

@@ -14,6 +14,8 @@ interface SettingsGroupProps {
   readonly fields: readonly SettingField[];
   /** Replaces the summary of the settings. */
   readonly summary?: ReactNode;
+  /** The result of the settings, which appears above them. The open group then has no summary. */
+  readonly result?: ReactNode;
   /** Hides the group, unless one of its settings needs attention. */
   readonly isHidden?: boolean;
   readonly children?: ReactNode;
@@ -24,6 +26,7 @@ export function SettingsGroup({
   title,
   fields,
   summary,
+  result,
   isHidden = false,
   children,
 }: SettingsGroupProps): JSX.Element | null {
@@ -38,8 +41,10 @@ export function SettingsGroup({
     <InspectorGroup
       title={title}
       summary={summary ?? summarizeSettings(fields, form.values)}
+      openSummary={result === undefined ? undefined : null}
       isHeldOpen={hasRejectedInput || isRequested}
     >
+      {result}
       <div>
         {fields.map(({ name }) => (
           <SettingInput key={name} form={form} name={name} />
