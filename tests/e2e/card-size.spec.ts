@@ -18,8 +18,7 @@ test("a card resizes by mouse, by keyboard, and for its description", async ({ p
   await runCommand(page, "Reset size");
   await expect(card).toHaveCSS("width", "194px");
 
-  await card.click({ button: "right" });
-  await page.getByRole("menuitem", { name: "Edit description" }).click();
+  await runCommand(page, "Edit description");
   await expect(page.getByRole("textbox", { name: "Edit description" })).toBeFocused();
   await page.keyboard.type("Auth\nTLS\nLogs");
   await page.keyboard.press("Escape");

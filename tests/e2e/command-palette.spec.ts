@@ -1,18 +1,28 @@
-import { addComponent, boxOf, componentNodes, connections, openEmptyDesign } from "./support/canvas.ts";
+import type { Page } from "@playwright/test";
+import { addComponent, boxOf, componentNodes, connections, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { componentNode, openTemplate, runCommand } from "./support/editor.ts";
+import { styleBar } from "./support/style.ts";
 import { expect, test } from "./support/test.ts";
 import { clearDesign } from "./support/undo.ts";
 
+async function waitForReport(page: Page): Promise<void> {
+  await page.keyboard.press("Control+k");
+  await expect(page.getByRole("option", { name: "Copy description", exact: true })).toBeAttached();
+  await page.keyboard.press("Escape");
+}
+
+// A hint or a shortcut can follow the label.
+const labelsOf = (items: Element[]) =>
+  items.map((item) => document.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()?.textContent ?? "");
+
 test("the command palette has every export and menu action, and opens the manual", async ({ page, context }) => {
   await openTemplate(page);
+  await waitForReport(page);
   const labels = [
     ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown", "Export simulation as GIF"],
-    ...["Export to another tool", "Image export options", "Copy summary as Markdown", "Copy for GitHub"],
+    ...["Export to another tool", "Export image", "Copy summary as Markdown", "Copy for GitHub"],
     ...["Copy as SVG", "Copy description", "Copy visible tables"],
   ];
-  // A hint or a shortcut can follow the label.
-  const labelsOf = (items: Element[]) =>
-    items.map((item) => document.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()?.textContent ?? "");
   const menu = page.getByRole("menu");
   for (const openMenu of [
     () => page.getByRole("button", { name: "Menu", exact: true }).click(),
@@ -30,12 +40,132 @@ test("the command palette has every export and menu action, and opens the manual
   const options = page.getByRole("dialog", { name: "Commands" }).getByRole("option");
   await expect(options.first()).toBeVisible();
   const commands = await options.evaluateAll(labelsOf);
-  const isListed = (label: string) => commands.includes(label) || commands.includes(`Use ${label.toLowerCase()} theme`);
-  expect(labels.filter((label) => !isListed(label))).toEqual([]);
+  expect(labels.filter((label) => !commands.includes(label))).toEqual([]);
+  expect(commands).not.toContain("Redo");
+  await page.keyboard.type("redo");
+  await expect(options.first()).toHaveText(/^Redo.*Nothing to redo/);
+  await page.keyboard.press("ControlOrMeta+a");
 
   await page.keyboard.type("manual");
   const [manual] = await Promise.all([context.waitForEvent("page"), page.keyboard.press("Enter")]);
   await expect(manual.getByRole("link", { name: "Getting started" }).first()).toBeVisible();
+});
+
+test("each menu has only the common actions", async ({ page }) => {
+  await openTemplate(page);
+  await waitForReport(page);
+  async function expectMenu(labels: readonly string[]): Promise<void> {
+    await expect.poll(() => page.locator("[role^=menuitem]").evaluateAll(labelsOf)).toEqual(labels);
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("menu")).toHaveCount(0);
+  }
+  const openMore = () => styleBar(page).getByRole("button", { name: "More" }).click();
+  const copies = ["Copy", "Duplicate selection"];
+
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await expectMenu([
+    ...["Show all designs", "Import file", "Export image", "Present"],
+    ...["Show design settings", "New proposal", "Version history", "More tools", "Preferences"],
+    ...["Manual", "System design guide", "Keyboard shortcuts"],
+  ]);
+
+  await page.getByRole("group", { name: /^Redirect API to Links DB/ }).dispatchEvent("click");
+  await openMore();
+  await expectMenu([
+    "What if it fails",
+    "Change connection rate",
+    "Rename",
+    "Reverse direction",
+    "Display only",
+    "Delete selection",
+  ]);
+
+  const cardLabels = ["What if it fails", "Compare with…", "Rename", "Open as view", "Group", ...copies];
+  await componentNode(page, "Links DB").click({ button: "right" });
+  await expectMenu([...cardLabels, "Delete selection"]);
+
+  await componentNode(page, "Redirect API").click({ modifiers: ["Shift"] });
+  await openMore();
+  await expectMenu(["What if it fails", "Open as view", "Group", ...copies, "Delete selection"]);
+
+  await page.getByRole("group", { name: /^eu-west, / }).dispatchEvent("click");
+  await openMore();
+  await expectMenu([
+    "What if it fails",
+    "Rename",
+    "Open as view",
+    "Collapse group",
+    "Ungroup",
+    ...copies,
+    "Delete selection",
+  ]);
+
+  await runCommand(page, "Open as view");
+  await expect(page.getByRole("tablist", { name: "Views" })).toBeVisible();
+  await componentNode(page, "Links DB").click({ button: "right" });
+  await expectMenu([...cardLabels, "Remove from view"]);
+});
+
+test("the command palette runs the actions that no menu of the selection has", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openEmptyDesign(page);
+  await pasteText(page, "fans 1k/s -> api -> redis, postgres 4 shards\napi -> search api, cart api, user api");
+  await waitForReport(page);
+  const palette = page.getByRole("dialog", { name: "Commands" });
+  /** Fails if the action isn't the first result, or if it's unavailable, which leaves the palette open. */
+  async function run(label: string): Promise<void> {
+    await page.keyboard.press("Control+k");
+    await page.keyboard.insertText(label);
+    const option = palette.getByRole("option").first();
+    await expect.poll(() => option.evaluateAll(labelsOf)).toEqual([label]);
+    await expect(option).not.toHaveClass(/unavailable/);
+    await option.click();
+    await expect(palette).toHaveCount(0);
+  }
+  const select = (name: string) => componentNode(page, name).dispatchEvent("click");
+
+  await page.getByRole("group", { name: /^API to PostgreSQL/ }).dispatchEvent("click");
+  await run("Run in parallel with previous call");
+  await run("Run sequentially");
+
+  await select("API");
+  await page.keyboard.press("Alt+Shift+ArrowRight");
+  await run("Reset size");
+  for (const [name, label] of [
+    ["API", "Connect to component"],
+    ["API", "Edit description"],
+    ["API", "Move to group"],
+    ["API", "Open failure drill"],
+    ["API", "Number steps"],
+    ["API", "Set color to red"],
+    ["Fans", "Copy step numbers from journey"],
+    ["Fans", "Add step legend"],
+    ["PostgreSQL", "Show risks for component"],
+    ["PostgreSQL", "Expand or collapse shards"],
+    ["PostgreSQL", "Lock or unlock"],
+    ["Redis", "Zoom to selection"],
+    ["Redis", "Zoom to fit"],
+    ["Redis", "Practice failure drills"],
+    ["Redis", "Back up all designs"],
+    ["Redis", "Set a goal"],
+    ["Cart API", "Collapse similar components"],
+    ["Redis", "Cut"],
+    ["API", "Paste"],
+  ] as const) {
+    await test.step(label, async () => {
+      await select(name);
+      await run(label);
+      await page.keyboard.press("Escape");
+    });
+  }
+
+  await select("API");
+  await run("New view: Selection");
+  await select("API");
+  await run("Add neighbors to view");
+  await select("Fans");
+  await run("Delete from design");
+  await expect(componentNode(page, "Fans")).toHaveCount(0);
 });
 
 test("component search and the command palette add components", async ({ page }) => {

@@ -86,7 +86,7 @@ test("every object type and style looks the same on the canvas and in an export,
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme });
     const screenshot = await page.screenshot({ path: info.outputPath(`${colorScheme}.png`), animations: "disabled" });
-    await runCommand(page, "Image export options");
+    await runCommand(page, "Export image");
     await page.getByRole("radio", { name: colorScheme }).check({ force: true });
     await page.getByRole("radio", { name: "Canvas" }).check({ force: true });
     await page.getByRole("switch", { name: "Large text" }).uncheck({ force: true });

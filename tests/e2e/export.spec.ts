@@ -46,7 +46,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   const png1x = await exportFile(page, "Export as PNG");
   expect(exporterRequests).toHaveLength(1);
   const png2x = await captureDownload(page, () => runCommand(page, "Export as PNG (2×)"));
-  await runCommand(page, "Image export options");
+  await runCommand(page, "Export image");
   await page.getByRole("radio", { name: "Dark" }).check({ force: true });
   await page.keyboard.press("Escape");
   const dark = await exportFile(page, "Export as PNG");
@@ -177,7 +177,7 @@ test("an export can be limited to a sequence or to the selection", async ({ page
     await expect(page.getByRole("region", { name: "Selected journey" })).toBeHidden();
     await page.evaluate(() => void Object.assign(window, { print: () => undefined }));
     await componentNode(page, "Read balancer").click();
-    await runCommand(page, "Image export options");
+    await runCommand(page, "Export image");
     await page.getByRole("switch", { name: "Selection only" }).click();
     const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
     const { bytes } = await download("Download PNG");

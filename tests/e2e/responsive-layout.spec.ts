@@ -109,6 +109,7 @@ test("at 1280 × 720, the palette shows every label beside the pane, and the dia
   await expect(palette).toBeInViewport();
   for (const name of ["Zoom to fit", "Auto layout"])
     await expect(page.getByRole("toolbar", { name: "View" }).getByRole("button", { name })).toBeInViewport();
-  await clickMenuItem(page, "Component palette");
+  await clickMenuItem(page, "Preferences");
+  await page.getByRole("menuitemcheckbox", { name: "Component palette" }).click();
   await expect(palette).toHaveCount(0);
 });

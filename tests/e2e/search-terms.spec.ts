@@ -57,7 +57,8 @@ test("the command palette ranks the expected result first for standard terms", a
     expect.soft(misses).toEqual([]);
   });
 
-  const [all = []] = await search(page, [""]);
+  // Only a search lists unavailable actions, and every label has a vowel.
+  const all = (await search(page, [..."aeiou"])).flat();
   const registered = new Set(all.map(({ id }) => id));
 
   await test.step("the synonym tables name only real actions", () => {

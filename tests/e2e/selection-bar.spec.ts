@@ -36,9 +36,16 @@ test("the selection toolbar offers common actions and covers no component", asyn
   await page.keyboard.press("Escape");
   await expect(bar).toBeVisible();
 
+  await bar.getByRole("button", { name: "Component type: Service" }).click();
+  await expect(page.getByRole("combobox", { name: "Change Redirect API to" })).toBeFocused();
+  await page.keyboard.type("worker");
+  await page.keyboard.press("Enter");
+  await expect(bar.getByRole("button", { name: "Component type: Worker" })).toBeVisible();
+
   await bar.getByRole("button", { name: "Settings" }).click();
   await expect(inspectorPane(page)).toContainText("Redirect API");
-  await expect(bar.getByRole("button", { name: "Teal" })).toBeVisible();
+  await expect(bar.getByRole("button", { name: /^Color:/ })).toBeVisible();
+  await expect(bar.locator("[data-swatch]")).toHaveCount(1);
   await expect(bar.getByRole("button", { name: "Settings" })).toHaveCount(0);
 });
 
@@ -67,7 +74,11 @@ test("the selection toolbar styles, aligns, and groups items", async ({ page }) 
 
     await page.keyboard.press("ArrowLeft");
     await page.keyboard.press("Enter");
-    await expect(styleBar(page).getByRole("button", { pressed: true })).toHaveAccessibleName("Violet");
+    await expect(page.getByRole("menuitemcheckbox", { name: "Default color" })).toBeFocused();
+    await page.keyboard.press("End");
+    await expect(page.getByRole("menuitemcheckbox", { name: "Violet" })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(styleBar(page).getByRole("button", { name: "Color: Violet" })).toBeFocused();
     await page.keyboard.press("Tab");
     await expect(styleBar(page).locator(":focus")).toHaveCount(0);
     await diamond.focus();

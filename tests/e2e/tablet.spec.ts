@@ -130,10 +130,19 @@ test("a design responds to a drag, a tap, a pinch, and a long press", async ({ p
     const { x, y, width, height } = await settledBoxOf(componentNode(page, "Redirect API"));
     const finger = await createTouchInput(page);
     await finger("touchStart", { x: x + width / 2, y: y + height / 2 });
-    const lock = page.getByRole("menuitem", { name: /^Lock/ });
-    await expect(lock).toBeVisible();
+    const duplicate = page.getByRole("menuitem", { name: /^Duplicate/ });
+    await expect(duplicate).toBeVisible();
     await finger("touchEnd");
-    await lock.tap();
+    await duplicate.tap();
+    await expect(page.getByRole("button", { name: /^Undo.*Duplicate/i })).toBeEnabled();
+  });
+
+  await test.step("the command palette has the actions that the menu leaves out", async () => {
+    await page
+      .getByRole("banner")
+      .getByRole("button", { name: /command/i })
+      .tap();
+    await page.getByRole("option", { name: /^Lock/ }).tap();
     await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
   });
 });

@@ -53,7 +53,7 @@ test("a journey's view has its own layout and notes, shares a new cache, and get
   await expect(page.getByText("Cache for 60 s")).toHaveCount(0);
 
   await page.evaluate(() => void Object.assign(window, { print: () => undefined }));
-  await runCommand(page, "Image export options");
+  await runCommand(page, "Export image");
   await page.getByRole("combobox", { name: "View to export" }).selectOption("All views");
   await page.getByRole("button", { name: "Save as PDF" }).click();
   await expect(page.locator("#printed-image")).toBeAttached();

@@ -50,9 +50,10 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
   const card = (name: string) => componentNode(page, name);
   const annotation = (text: string) => page.locator(".react-flow__node-annotation", { hasText: text });
   const deselect = () => page.mouse.click(300, 780);
-  const fromMenu = async (name: string, item: string) => {
-    await card(name).click({ button: "right" });
-    await page.getByRole("menu").getByText(item).click();
+  const runOn = async (name: string, command: string) => {
+    await deselect();
+    await card(name).click();
+    await runCommand(page, command);
   };
   const type = async (text: string, end: string) => {
     await expect(page.locator("input:focus, textarea:focus")).toBeVisible();
@@ -72,7 +73,7 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
     }
     await drawBox(page, "Component", at(733, 740), at(927, 816), "Stripe");
     await drawBox(page, "Component", at(512, 326), at(640, 654), "API gateway");
-    await fromMenu("API gateway", "description");
+    await runOn("API gateway", "Edit description");
     await type("Auth\nRate limits", "Control+Enter");
     expect(await boxOf(card("API gateway"))).toMatchObject({ width: 128, height: 328 });
     await drawBox(page, "Network", at(1070, 290), at(1340, 660), "Data subnet");
@@ -102,7 +103,7 @@ test("a whiteboard with text, colored groups, steps, and a table can be drawn by
       await page.mouse.dblclick(point.x, point.y);
       await type(label, "Enter");
     }
-    await fromMenu("Fans", "Copy step numbers from journey");
+    await runOn("Fans", "Copy step numbers from journey");
   });
 
   await test.step("text and a curved arrow", async () => {

@@ -1,72 +1,56 @@
-import { requireEditable } from "#src/editor/session/actions.ts";
-import { selectedItems } from "#src/editor/session/style-actions.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useCanvas, useCanvasTools } from "./canvas-context.ts";
-import type { CanvasState } from "./canvas-state.ts";
+import type { OpenMenu } from "./canvas-state.ts";
+import { isContainerKind } from "./canvas-store.ts";
 import { focusItem } from "./focus.ts";
 import { KindPicker } from "./insert/kind-picker.tsx";
 import { NextNodePicker } from "./insert/next-node-picker.tsx";
 import { TargetPicker } from "./insert/target-picker.tsx";
-import { styleMenus } from "./selection-bar/style-controls.tsx";
 import { focusViewTab, newViewEntries } from "./views/use-view-actions.ts";
 
+/**
+ * The menu of a component, an annotation, or several items. Like the next two, it shows at most eight entries, because
+ * only those that apply appear. It ends with the action of the Delete key, which differs in a view.
+ */
 const nodeActions = [
-  "-",
-  "connect",
-  "rename",
-  "edit-description",
-  "reset-size",
-  "free-route",
-  "move-into",
-  "wrap",
-  "unwrap",
-  "lock",
-  "-",
-  "cut",
-  "copy",
-  "paste",
-  "duplicate",
-  "-",
-  "focus-selection",
-  "add-neighbors",
-  "fit-selection",
-  "expand-shards",
-  "collapse-similar",
-  "collapse-group",
-  "expand-group",
-  "show-findings",
-  "number-steps",
-  "copy-step-numbers",
-  "add-step-legend",
-  "-",
   "what-if-it-fails",
   "compare-with",
-  "break-recover",
-  "suppose-nothing",
-  "drill",
   "-",
+  "rename",
+  "free-route",
+  "focus-selection",
+  "wrap",
+  "-",
+  "copy",
+  "duplicate",
   "remove-from-view",
-  "delete-from-design",
+  "delete",
+];
+const containerActions = [
+  "what-if-it-fails",
+  "-",
+  "rename",
+  "focus-selection",
+  "collapse-group",
+  "expand-group",
+  "unwrap",
+  "-",
+  "copy",
+  "duplicate",
+  "remove-from-view",
   "delete",
 ];
 const edgeActions = [
-  "rename",
+  "what-if-it-fails",
   "set-connection-rate",
+  "-",
+  "rename",
   "turn-edge",
   "drawn-only",
-  "join-call",
-  "part-call",
   "free-route",
-  "number-steps",
-  "add-step-legend",
-  "-",
-  "fit-selection",
-  "-",
-  "what-if-it-fails",
-  "break-recover",
-  "suppose-nothing",
   "-",
   "delete-from-design",
   "delete",
@@ -80,7 +64,6 @@ const canvasActions = [
   "exit-focus",
   "fit",
   "zoom-natural",
-  "wheel",
   "-",
   "watch-simulation",
   "break-recover",
@@ -97,6 +80,11 @@ const canvasActions = [
 const viewActions = ["rename-view", "add-to-view", "move-view-left", "move-view-right", "delete-view"];
 const actionsByTarget = { node: nodeActions, edge: edgeActions, canvas: canvasActions, view: viewActions };
 
+function actionIdsOf(on: OpenMenu["on"], { diagram, selectedNodes }: SessionState): readonly string[] {
+  const node = on.type === "node" && selectedNodes.size === 1 ? diagram.nodes.get(on.id) : undefined;
+  return node !== undefined && isContainerKind(node.kind) ? containerActions : actionsByTarget[on.type];
+}
+
 export function CanvasMenus() {
   const menu = useCanvas((state) => state.menu);
   return (
@@ -110,18 +98,15 @@ export function CanvasMenus() {
 }
 
 /** Mounted only while the menu is open, because it subscribes to the whole session state. */
-function ContextMenu({ point, on }: NonNullable<CanvasState["menu"]>) {
+function ContextMenu({ point, on }: OpenMenu) {
   const tools = useCanvasTools();
   const actions = useActions();
   const state = useSession((current) => current);
-  const commands = actionEntries(actionsByTarget[on.type], actions, state, () => true).flatMap((entry): MenuEntry[] =>
-    ["focus-selection", "select-all"].includes(entry.id)
+  const items = actionEntries(actionIdsOf(on, state), actions, state, () => true).flatMap((entry): MenuEntry[] =>
+    entry.id === "select-all"
       ? [entry, { kind: "submenu", id: "new-view", label: "New view", items: newViewEntries(actions, state) }]
       : [entry],
   );
-  const isAnnotation = on.type === "node" && state.diagram.annotations.has(on.id);
-  const hasStyles = isAnnotation && requireEditable(state) === null;
-  const items = hasStyles ? [...styleMenus(tools.session, selectedItems(state)), ...commands] : commands;
   return (
     <MenuAtPoint
       point={point}

@@ -65,13 +65,7 @@ export function exportActions(session: Session): readonly Action[] {
   return [
     { ...shareAction("picture", "Share", ["export", "send", "authors", "goals"]), id: "share-best" },
     shareAction("link", "Share link", ["address", "URL", "embed"]),
-    shareAction("picture", "Image export options", [
-      "image theme",
-      "background",
-      "transparent",
-      "legend",
-      "selection only",
-    ]),
+    shareAction("picture", "Export image", ["image theme", "background", "transparent", "legend", "selection only"]),
     shareAction("tools", "Export to another tool", [
       "mermaid",
       "draw.io",

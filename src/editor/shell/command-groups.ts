@@ -35,7 +35,7 @@ export interface CommandSources {
 
 type Section = readonly [heading: string, commands: readonly PaletteCommand[]];
 
-/** Returns the search results, best first, or every command if the query is empty. */
+/** Returns the search results, best first, or every available command if the query is empty. */
 export function commandGroups(sources: CommandSources, query: string): readonly PaletteGroup[] {
   return normalizeForSearch(query) === "" ? defaultGroups(sources) : searchGroups(sources, query.trim());
 }
@@ -49,7 +49,6 @@ function defaultGroups({ actions, nodes, next }: CommandSources): readonly Palet
       commands: actions.filter((action) => action.group === id && canRun(action)),
     })),
     { id: "parts", heading: "Go to component", commands: nodes },
-    unavailableGroup(actions),
   ];
 }
 
@@ -144,8 +143,4 @@ function isComponentName(query: string): boolean {
 
 function canRun({ disabledReason }: PaletteCommand): boolean {
   return disabledReason === undefined;
-}
-
-function unavailableGroup(commands: readonly PaletteCommand[]): PaletteGroup {
-  return { id: "not-now", heading: "Unavailable", commands: commands.filter((command) => !canRun(command)) };
 }

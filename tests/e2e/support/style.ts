@@ -21,7 +21,6 @@ export async function setStyle<Property extends keyof StyleOptions>(
   value: StyleOptions[Property],
 ): Promise<void> {
   const button = (name: string | RegExp) => styleBar(page).getByRole("button", { name, exact: true });
-  if (property === "Color") return button(value).click();
   await button(new RegExp(`^${property}:`)).click();
   await page.getByRole("menuitemcheckbox", { name: value, exact: true }).click();
   await expect(button(`${property}: ${value}`)).toBeFocused();

@@ -1,7 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import type { StyledItem } from "#src/core/design/style/item-style.ts";
 import { type Color, type StyleKey, styleValues } from "#src/core/design/style/style.ts";
-import type { Session } from "#src/editor/session/session.ts";
 import {
   type StyleChoice,
   type StyleOption,
@@ -12,8 +11,7 @@ import {
 } from "#src/editor/session/style-actions.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
-import { useMedia } from "#src/editor/widgets/use-media.ts";
+import { Menu } from "#src/editor/widgets/menu.tsx";
 import styles from "./selection-bar.module.css";
 
 /** Paths on a 24 px grid. A property's name alone is the icon for a mixed or automatic value. */
@@ -79,35 +77,22 @@ export function ColorButtons({ value, onChange }: ColorButtonsProps): ReactEleme
   );
 }
 
-type StyleMenu = Extract<MenuEntry, { kind: "submenu" }> & StyleChoice & { readonly id: StyleKey };
-
-/** Returns a menu for each style property that applies to any of the selected items. */
-export function styleMenus(session: Session, selected: readonly StyledItem[]): readonly StyleMenu[] {
-  return [...styleTitles].flatMap(([id, label]) => {
-    const choice = styleChoiceOf(selected, id);
-    if (choice === null) return [];
-    const items = choice.options.map((option) => ({
-      id: String(option),
-      label: styleOptionTitle(id, option),
-      icon: styleIcon(id, option),
-      checked: option === choice.current,
-      onSelect: () => styleSelection(session, id, option),
-    }));
-    return { kind: "submenu", id, label, items, ...choice };
-  });
-}
-
+/** Shows a menu for each style property that applies to any of the selected items. */
 export function StyleControls({ selected }: { readonly selected: readonly StyledItem[] }): ReactNode {
   const session = useSessionCommands();
-  // Nine dots would fill the bar on a touch screen or in a narrow window.
-  const isCompact = useMedia("(pointer: coarse), (max-width: 800px)");
-  return styleMenus(session, selected).map(({ id, label, items, current }) => {
-    if (id === "color" && !isCompact)
-      return <ColorButtons key={id} value={current} onChange={(color) => styleSelection(session, id, color)} />;
-    // The More menu has it too.
-    if (id === "cardStyle" && isCompact) return null;
-    const title = `${label}: ${current === undefined ? "Mixed" : styleOptionTitle(id, current)}`;
-    const trigger = <IconButton label={title} icon={styleIcon(id, current)} size="small" tooltipSide="top" />;
-    return <Menu key={id} trigger={trigger} items={items} />;
+  return [...styleTitles].map(([key, label]) => {
+    const choice = styleChoiceOf(selected, key);
+    if (choice === null) return null;
+    const { options, current } = choice;
+    const items = options.map((option) => ({
+      id: String(option),
+      label: styleOptionTitle(key, option),
+      icon: styleIcon(key, option),
+      checked: option === current,
+      onSelect: () => styleSelection(session, key, option),
+    }));
+    const title = `${label}: ${current === undefined ? "Mixed" : styleOptionTitle(key, current)}`;
+    const trigger = <IconButton label={title} icon={styleIcon(key, current)} size="small" tooltipSide="top" />;
+    return <Menu key={key} trigger={trigger} items={items} />;
   });
 }
