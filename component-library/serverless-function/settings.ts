@@ -6,6 +6,7 @@ import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import {
   byDefinition,
   choice,
+  costGroup,
   derivedQuantity,
   estimate,
   notSetChoice,
@@ -90,7 +91,7 @@ const memorySettings = v.object({
     minimum: 0.01,
     maximum: 1000,
     help: "Bills the time that containers are active, as Cloud Run does, instead of each request's duration. Affects only cost.",
-    group: "Cost",
+    group: costGroup,
     advanced: true,
   }),
   requestsPerContainer: quantity({
@@ -100,7 +101,7 @@ const memorySettings = v.object({
     maximum: 1e6,
     help: "Requests that share one container's billed time. Applies only if you set the vCPUs per container.",
     source: published("Cloud Run's default for one vCPU.", "vendor", "2026-12"),
-    group: "Cost",
+    group: costGroup,
     advanced: true,
   }),
   memoryBytes: quantity({
@@ -111,7 +112,7 @@ const memorySettings = v.object({
     maximum: 1e12,
     help: "Affects only cost, which is based on memory × duration.",
     source: estimate("512 MB is the size used in published cold start measurements."),
-    group: "Cost",
+    group: costGroup,
     advanced: true,
   }),
 });

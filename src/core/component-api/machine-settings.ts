@@ -1,9 +1,7 @@
 import * as v from "valibot";
-import { choice, derivedQuantity, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { choice, costGroup, derivedQuantity, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import { deploymentSettings } from "./deployment/deployment-settings.ts";
 import { type ServingDefaults, servingSettings } from "./serving-settings.ts";
-
-const group = "Cost";
 
 /** Default vCPUs per instance: a number, or equal to the concurrency if that represents cores. */
 type Cpus = number | "as-concurrency";
@@ -37,7 +35,7 @@ export const billedDiskBytes = optionalQuantity({
   minimum: 1,
   maximum: 1e18,
   help: "Provisioned disk of one instance. Affects only cost.",
-  group,
+  group: costGroup,
   advanced: true,
 });
 
@@ -56,7 +54,7 @@ export function machineSettings(cpus: Cpus, defaults: ServingDefaults) {
           maximum: 1e6,
           help: `Determines the price and the default capacity. Defaults to the vCPUs of the machine${isConcurrency ? ", or else to the concurrency" : ""}.`,
           source: estimate("The number of cores assumed for one instance's capacity."),
-          group,
+          group: costGroup,
           advanced: true,
         }),
         cpuLimit,
@@ -93,7 +91,7 @@ export function machineOrServiceSettings<const Model extends Billing>(
         default: billingModels[0],
         choices: billingModels.map((value) => ({ value, title: billingTitles[value] })),
         help: "Selects the prices used for this component. Affects only cost.",
-        group,
+        group: costGroup,
         advanced: true,
       }),
     }),

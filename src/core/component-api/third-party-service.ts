@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import {
   choice,
+  costGroup,
   estimate,
   notSetChoice,
   optionalQuantity,
@@ -42,7 +43,7 @@ export const callPriceSettings = v.object({
     unit: "dollars",
     minimum: 0,
     maximum: 1e6,
-    group: "Cost",
+    group: costGroup,
   }),
 });
 

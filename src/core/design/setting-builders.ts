@@ -64,6 +64,9 @@ interface QuantityDescription extends Description {
 /** A numeric default must state its source. */
 type SourcedQuantity = QuantityDescription & { readonly source: SettingSource };
 
+/** The group of the settings that decide a price. The inspector shows the bill with them. */
+export const costGroup = "Cost";
+
 export const ratioRange = { unit: "ratio", minimum: 0, maximum: 1 } as const;
 export const durationRange = { unit: "ms", minimum: 0, maximum: 1e9 } as const;
 /** A duration that can't be zero. */

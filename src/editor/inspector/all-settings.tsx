@@ -3,6 +3,7 @@ import { setMonthlyCost } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
+import { costGroup } from "#src/core/design/setting-builders.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -25,7 +26,7 @@ interface AllSettingsProps {
   readonly hasCost: boolean;
 }
 
-const costOverride = { name: "monthlyCost", title: "Monthly cost override", group: "Cost", help: "price" };
+const costOverride = { name: "monthlyCost", title: "Monthly cost override", group: costGroup, help: "price" };
 
 /**
  * Searches a component's settings. Until it gets the focus, it lists only the cost and the groups in which the user
@@ -42,9 +43,9 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
   const userValues = userSettings(node);
   const groups = new Map(groupSettings(form.fields, shown));
   const bill = useBill(node.id);
-  const costFields = groups.get("Cost") ?? [];
+  const costFields = groups.get(costGroup) ?? [];
   // Cost goes last, next to the metrics.
-  if (groups.delete("Cost") || hasCost || bill !== null) groups.set("Cost", costFields);
+  if (groups.delete(costGroup) || hasCost || bill !== null) groups.set(costGroup, costFields);
   const billProps = bill && { summary: bill.total, result: <NodeBill node={node} bill={bill} />, isHidden: false };
   const matches =
     query.trim() === "" ? null : searchSettings([...form.fields, ...(hasCost ? [costOverride] : [])], query);
@@ -73,9 +74,9 @@ export function AllSettings({ node, form, shown, hasCost }: AllSettingsProps): J
                   fields={fields}
                   {...(fields.length === 0 && { summary: costOverride.title })}
                   isHidden={!isBrowsing && title !== editedGroup && !fields.some(({ name }) => name in userValues)}
-                  {...(title === "Cost" && billProps)}
+                  {...(title === costGroup && billProps)}
                 >
-                  {title === "Cost" && hasCost ? <CostOverride node={node} /> : null}
+                  {title === costGroup && hasCost ? <CostOverride node={node} /> : null}
                 </SettingsGroup>
               </div>
             ))

@@ -50,6 +50,7 @@ interface EdgeInspectorProps {
 
 const keySettings: readonly string[] = ["timeoutMs", "retries", "requestBytes", "responseBytes"];
 const shownSettings: readonly string[] = ["mode", ...rateKeys, "condition", "beforeRouting", ...keySettings];
+const orderGroup = edgeSettingFields.find(({ name }) => name === "order")?.group;
 
 const modes = labeledOptions({ synchronous: "Sync", asynchronous: "Async", replication: "Replication" });
 
@@ -193,7 +194,7 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
       )}
       {[...groupSettings(form.fields, shownSettings)].map(([title, fields]) => (
         <SettingsGroup key={title} form={form} title={title} fields={fields}>
-          {title === "Calls" ? (
+          {title === orderGroup ? (
             <>
               <WorkByJourney edge={edge} />
               {isRouted ? null : <EdgeOrder design={design} edge={edge} />}

@@ -2,7 +2,7 @@ import { detailsOf } from "#library/details.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { costGroup, type SettingField } from "#src/core/design/setting-builders.ts";
 import { ascending, excluding, groupBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import type { Option } from "#src/editor/widgets/fields/options.ts";
@@ -27,7 +27,7 @@ const commonGroups: ReadonlySet<string> = new Set([
   "Capacity",
   "Queueing",
   "Failure",
-  "Cost",
+  costGroup,
   "Data",
   "Recovery",
   "Deployment",

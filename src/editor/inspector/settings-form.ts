@@ -104,7 +104,7 @@ export function nodeSettingsForm(
 
 /** A managed service's capacity is that of the whole service. */
 function withoutInstances(field: SettingField): SettingField {
-  return field.group === "Capacity" ? { ...field, title: field.title.replace(" per instance", "") } : field;
+  return field.name === "capacityPerSecond" ? { ...field, title: "Capacity" } : field;
 }
 
 /** A product, hosting, or machine also changes the settings that depend on it. */

@@ -20,6 +20,8 @@ export interface Action {
   readonly id: string;
   /** The label, in the imperative: "Select all". */
   readonly name: string;
+  /** Replaces the name in a submenu whose own label gives the rest. */
+  readonly shortName?: string;
   /** Shown next to the name in the command palette. */
   readonly hint?: string;
   readonly group: ActionGroup;

@@ -10,6 +10,7 @@ import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { backupSettings, recordSettings } from "#src/core/component-api/storage-settings.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { costGroup } from "#src/core/design/setting-builders.ts";
 
 /** These describe the data and its use, and mean the same in every type. */
 const workloadSettings = [
@@ -58,7 +59,7 @@ export function swappedSettings(node: DesignNode, old: ComponentKind, kind: Comp
       return isAlike && !(key === "instances" && Number(preset[key]) > Number(own[key]));
     if (workloadSettings.includes(key)) return !(key in preset && own[key] === defaults[key]);
     const group = old.form.find(({ name }) => name === key)?.group;
-    const isOfProduct = productSettings.includes(key) || group === managedField.group || group === "Cost";
+    const isOfProduct = productSettings.includes(key) || group === managedField.group || group === costGroup;
     return old === kind && !isOfProduct && !(key in preset) && own[key] !== defaults[key];
   };
   // Quorums are the application's choice, even if they were guessed.

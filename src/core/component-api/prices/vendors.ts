@@ -1,6 +1,6 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { Seller, Vendor } from "#src/core/design/prices.ts";
-import { choice, notSetChoice } from "#src/core/design/setting-builders.ts";
+import { choice, costGroup, notSetChoice } from "#src/core/design/setting-builders.ts";
 import type { Preset } from "../kind.ts";
 
 export const vendor = choice({
@@ -15,7 +15,7 @@ export const vendor = choice({
     { value: "other", title: "Other" },
   ],
   help: "Selects the prices, unless the design has a price list. A machine, a hosting, or a provider group implies a vendor. Other uses the big clouds' prices as a substitute. Transfer between vendors is billed as internet egress.",
-  group: "Cost",
+  group: costGroup,
   advanced: true,
 });
 

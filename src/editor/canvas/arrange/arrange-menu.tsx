@@ -25,10 +25,11 @@ interface GroupOption {
   readonly title: string;
   readonly letter: string;
   readonly kind: string;
+  readonly isPlain?: boolean;
 }
 
 const groupOptions: readonly GroupOption[] = [
-  { title: "Group", letter: "G", kind: "boundary" },
+  { title: "Group", letter: "G", kind: "boundary", isPlain: true },
   { title: "Region", letter: "R", kind: "region" },
   { title: "Zone", letter: "Z", kind: "availability-zone" },
   { title: "Network", letter: "N", kind: "network" },
@@ -84,9 +85,8 @@ function wrapSelection(tools: CanvasTools, option: GroupOption): void {
   const { session } = tools;
   const { diagram, selectedNodes } = session.getState();
   const ids = [...selectedNodes];
-  const { title, kind } = option;
+  const { title, kind, isPlain } = option;
   orderedOptions = [option, ...groupOptions.filter((other) => other !== option)];
-  const isPlain = title === "Group";
   const container = {
     id: nextId(diagram, title),
     kind,

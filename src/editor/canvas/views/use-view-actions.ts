@@ -29,7 +29,7 @@ export function requireNodes({ design, selectedNodes }: SessionState): string | 
 
 export function newViewEntries(actions: readonly Action[], state: SessionState): readonly MenuEntry[] {
   const named = actions.flatMap((action) =>
-    action.id.startsWith("new-view") ? { ...action, name: action.name.replace("New view: ", "") } : [],
+    action.id.startsWith("new-view") ? { ...action, name: action.shortName ?? action.name } : [],
   );
   return actionEntries(idsOf(named), named, state);
 }
@@ -74,6 +74,10 @@ function viewActions(tools: CanvasTools, selectedId: string | null): readonly Ac
       openSubject(tools, choose(from, design, lookUpAll(design.nodes, [...selectedNodes])), id.startsWith("new-view"));
     },
   });
+  const creator: typeof opener = (id, shortName, choose, check) => ({
+    ...opener(id, `New view: ${shortName}`, choose, check),
+    shortName,
+  });
   return [
     opener("focus-selection", "Open as view", aroundSelection, requireNodes),
     opener(
@@ -82,24 +86,24 @@ function viewActions(tools: CanvasTools, selectedId: string | null): readonly Ac
       (from, design) => from.journeySubject(design, selectedId ?? ""),
       () => (selected.length > 0 ? null : "Select a journey first."),
     ),
-    opener(
+    creator(
       "new-view-selection",
-      "New view: Selection",
+      "Selection",
       (from, design, nodes) => from.selectionSubject(design, idsOf(nodes)),
       requireNodes,
     ),
-    opener("new-view-neighbors", "New view: Selection and neighbors", aroundSelection, requireNodes),
+    creator("new-view-neighbors", "Selection and neighbors", aroundSelection, requireNodes),
     ...journeyIds.map((id) =>
-      opener(`new-view-journey ${id}`, `New view: ${journeyName(current, id)} journey`, (from, design) =>
+      creator(`new-view-journey ${id}`, `${journeyName(current, id)} journey`, (from, design) =>
         from.journeySubject(design, id),
       ),
     ),
     ...Array.from(current.scenarios, ([id, scenario]) =>
-      opener(`new-view-question ${id}`, `New view: ${savedQuestionTitle(current, scenario)}`, (from, design) =>
+      creator(`new-view-question ${id}`, savedQuestionTitle(current, scenario), (from, design) =>
         from.questionSubject(design, scenario),
       ),
     ),
-    opener("new-view", "New view: Empty", (from, design) => from.selectionSubject(design, [])),
+    creator("new-view", "Empty", (from, design) => from.selectionSubject(design, [])),
     {
       id: "exit-focus",
       name: "Close unsaved view",
