@@ -134,7 +134,7 @@ test("a connection can be reversed, rerouted, and split, and stays visible at an
     await segmentHandle.press("ArrowLeft");
     await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(32);
     await page.mouse.click(x + 32, y, { button: "right" });
-    await page.getByRole("menuitem", { name: "Reset route" }).click();
+    await page.getByRole("menuitem", { name: "Reset line route" }).click();
     await expect(segmentHandle).toHaveAttribute("aria-valuetext", "free");
   });
 

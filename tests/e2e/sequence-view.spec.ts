@@ -80,7 +80,7 @@ test("leads to the text and Trace path with one click, and resets a route", asyn
 
   await button(page, "Analyze").click();
   await expect(call(page, payment)).not.toHaveAccessibleName(/\bms\b/);
-  await button(page, "Reset route").click();
+  await button(page, "Reset journey route").click();
   await expect(call(page, payment)).toBeHidden();
 
   await sequence(page).getByRole("button", { name: "Trace path" }).click();

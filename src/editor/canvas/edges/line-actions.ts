@@ -94,7 +94,7 @@ export function lineActions({ session, canvas }: CanvasTools): readonly Action[]
       run: () => void session.runOrNotify("Split line to group", splitLines, selectedGroupLines(session.getState())),
     },
     {
-      ...action("free-route", "Reset route", () => automaticRoute),
+      ...action("free-route", "Reset line route", () => automaticRoute),
       keywords: ["pinned", "line", "straighten", "unpin"],
       disabledReason(state) {
         const isAdjusted = Object.keys(getSelectedLine(state) ?? {}).some((key) => key in automaticRoute);

@@ -32,7 +32,7 @@ export function sequenceActions(session: Session, journeyId: string, row?: Seque
     ...(row === undefined ? [] : settingsActions(session, row)),
     {
       id: "call-reset",
-      name: "Reset route",
+      name: "Reset journey route",
       group: "sequence",
       disabledReason: (state) => {
         const hasRoute = state.design.journeys.get(journeyId)?.route !== undefined;
