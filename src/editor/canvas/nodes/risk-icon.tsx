@@ -12,7 +12,7 @@ interface RiskIconProps {
   readonly className?: string | undefined;
 }
 
-/** Marks a high or critical risk. Clicking opens its risks. Keyboard users open them from the context menu. */
+/** Marks a high or critical risk. Clicking opens its risks. Keyboard users open them with Shift+F. */
 export function RiskIcon({ id, severity, className }: RiskIconProps): ReactElement | null {
   const { session } = useCanvasTools();
   const icon = severity && riskIcons[severity];

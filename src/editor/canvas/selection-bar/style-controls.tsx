@@ -9,9 +9,11 @@ import {
   styleSelection,
   styleTitles,
 } from "#src/editor/session/style-actions.ts";
+import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
+import { useMedia } from "#src/editor/widgets/use-media.ts";
 import styles from "./selection-bar.module.css";
 
 /** Paths on a 24 px grid. A property's name alone is the icon for a mixed or automatic value. */
@@ -80,7 +82,10 @@ export function ColorButtons({ value, onChange }: ColorButtonsProps): ReactEleme
 /** Shows a menu for each style property that applies to any of the selected items. */
 export function StyleControls({ selected }: { readonly selected: readonly StyledItem[] }): ReactNode {
   const session = useSessionCommands();
+  const isDocked = useMedia(smallTouchScreenQuery);
   return [...styleTitles].map(([key, label]) => {
+    // In the dock, this button would cover the name. The command palette has its options.
+    if (key === "cardStyle" && isDocked) return null;
     const choice = styleChoiceOf(selected, key);
     if (choice === null) return null;
     const { options, current } = choice;
