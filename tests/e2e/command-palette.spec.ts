@@ -19,7 +19,7 @@ test("the command palette has every export and menu action, and opens the manual
   await openTemplate(page);
   await waitForReport(page);
   const labels = [
-    ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown", "Export simulation as GIF"],
+    ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown"],
     ...["Export to another tool", "Export image", "Copy summary as Markdown", "Copy for GitHub"],
     ...["Copy as SVG", "Copy description", "Copy visible tables"],
   ];
@@ -40,18 +40,25 @@ test("the command palette has every export and menu action, and opens the manual
   const options = page.getByRole("dialog", { name: "Commands" }).getByRole("option");
   await expect(options.first()).toBeVisible();
   const commands = await options.evaluateAll(labelsOf);
+  labels.push("Component palette", "Show all numbers", "Show logos", "Zoom with mouse wheel", "Single-key shortcuts");
+  labels.push("Use system theme", "Use light theme", "Use dark theme");
   expect(labels.filter((label) => !commands.includes(label))).toEqual([]);
   expect(commands).not.toContain("Redo");
-  await page.keyboard.type("redo");
-  await expect(options.first()).toHaveText(/^Redo.*Nothing to redo/);
-  await page.keyboard.press("ControlOrMeta+a");
+  for (const [query, result] of [
+    ["redo", /^Redo.*Nothing to redo/],
+    ["gif", /^Export simulation as GIF/],
+  ] as const) {
+    await page.keyboard.type(query);
+    await expect(options.filter({ hasText: result })).toBeVisible();
+    await page.keyboard.press("ControlOrMeta+a");
+  }
 
   await page.keyboard.type("manual");
   const [manual] = await Promise.all([context.waitForEvent("page"), page.keyboard.press("Enter")]);
   await expect(manual.getByRole("link", { name: "Getting started" }).first()).toBeVisible();
 });
 
-test("each menu has only the common actions", async ({ page }) => {
+test("each menu has only the common actions, and a card has at most eight", async ({ page }) => {
   await openTemplate(page);
   await waitForReport(page);
   async function expectMenu(labels: readonly string[]): Promise<void> {
@@ -82,13 +89,14 @@ test("each menu has only the common actions", async ({ page }) => {
 
   const cardLabels = ["What if it fails", "Compare with…", "Rename", "Open as view", "Group", ...copies];
   await componentNode(page, "Links DB").click({ button: "right" });
+  await expect(page.locator("[role^=menuitem]")).toHaveCount(8);
   await expectMenu([...cardLabels, "Delete selection"]);
 
   await componentNode(page, "Redirect API").click({ modifiers: ["Shift"] });
   await openMore();
   await expectMenu(["What if it fails", "Open as view", "Group", ...copies, "Delete selection"]);
 
-  await page.getByRole("group", { name: /^eu-west, / }).dispatchEvent("click");
+  await page.getByRole("group", { name: /^Region eu-west, / }).dispatchEvent("click");
   await openMore();
   await expectMenu([
     "What if it fails",
@@ -106,21 +114,37 @@ test("each menu has only the common actions", async ({ page }) => {
   await expectMenu([...cardLabels, "Remove from view"]);
 });
 
-test("the command palette runs the actions that no menu of the selection has", async ({ page, context }) => {
+const shortcuts: Readonly<Record<string, string>> = {
+  "Move to group": "Ctrl Shift M",
+  "Lock or unlock": "Ctrl Shift L",
+  "Zoom to selection": "Shift 2",
+  "Expand or collapse shards": "Shift E",
+  "Show risks for component": "Shift F",
+  "Stop simulation": "Shift X",
+  Cut: "Ctrl X",
+  Paste: "Ctrl V",
+};
+
+test("the command palette runs the actions that the menus leave out, with their shortcuts", async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openEmptyDesign(page);
   await pasteText(page, "fans 1k/s -> api -> redis, postgres 4 shards\napi -> search api, cart api, user api");
   await waitForReport(page);
   const palette = page.getByRole("dialog", { name: "Commands" });
-  /** Fails if the action isn't the first result, or if it's unavailable, which leaves the palette open. */
+  /** Fails if the action isn't the first result, is unavailable, or has lost its shortcut. */
   async function run(label: string): Promise<void> {
     await page.keyboard.press("Control+k");
     await page.keyboard.insertText(label);
     const option = palette.getByRole("option").first();
     await expect.poll(() => option.evaluateAll(labelsOf)).toEqual([label]);
     await expect(option).not.toHaveClass(/unavailable/);
+    const shortcut = shortcuts[label];
+    if (shortcut !== undefined) await expect(option.locator("kbd")).toHaveText(shortcut);
     await option.click();
-    await expect(palette).toHaveCount(0);
+    await expect(palette.getByRole("option", { name: label })).toHaveCount(0);
   }
   const select = (name: string) => componentNode(page, name).dispatchEvent("click");
 
@@ -135,7 +159,6 @@ test("the command palette runs the actions that no menu of the selection has", a
     ["API", "Connect to component"],
     ["API", "Edit description"],
     ["API", "Move to group"],
-    ["API", "Open failure drill"],
     ["API", "Number steps"],
     ["API", "Set color to red"],
     ["Fans", "Copy step numbers from journey"],
@@ -145,7 +168,6 @@ test("the command palette runs the actions that no menu of the selection has", a
     ["PostgreSQL", "Lock or unlock"],
     ["Redis", "Zoom to selection"],
     ["Redis", "Zoom to fit"],
-    ["Redis", "Practice failure drills"],
     ["Redis", "Back up all designs"],
     ["Redis", "Set a goal"],
     ["Cart API", "Collapse similar components"],
@@ -158,6 +180,19 @@ test("the command palette runs the actions that no menu of the selection has", a
       await page.keyboard.press("Escape");
     });
   }
+
+  for (const label of ["Open failure drill", "Practice failure drills"]) {
+    await select("API");
+    await run(label);
+    const drill = page.getByRole("dialog", { name: "Failure drill" });
+    await expect(drill.getByRole("heading", { level: 3 }).first()).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(drill).toHaveCount(0);
+  }
+
+  await run("Simulate");
+  await run("Recover from failures");
+  await run("Stop simulation");
 
   await select("API");
   await run("New view: Selection");
