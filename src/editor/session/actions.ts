@@ -125,7 +125,7 @@ export function sessionActions(session: Session): readonly Action[] {
       keywords: ["copy", "clone"],
       disabledReason: (state) =>
         state.selectedNodes.size === 0 ? "No component is selected." : requireEditable(state),
-      run: session.duplicateSelection,
+      run: () => session.duplicateSelection(),
     },
     {
       id: "delete",
