@@ -110,6 +110,7 @@ test("at 1280 × 720, the palette shows every label beside the pane, and the dia
   for (const name of ["Zoom to fit", "Auto layout"])
     await expect(page.getByRole("toolbar", { name: "View" }).getByRole("button", { name })).toBeInViewport();
   await clickMenuItem(page, "Preferences");
-  await page.getByRole("menuitemcheckbox", { name: "Component palette" }).click();
+  // A submenu stays open only if the pointer moves toward it.
+  await page.getByRole("menuitemcheckbox", { name: "Component palette" }).click({ steps: 10 });
   await expect(palette).toHaveCount(0);
 });
