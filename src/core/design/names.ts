@@ -171,8 +171,8 @@ const otherGenericNames = ["plainbox", "publishandsubscribe", "materializedview"
 function hasGenericName(node: DesignNode): boolean {
   const words = withoutNumber(recordName(node)).toLowerCase();
   const letters = words.replace(/[\s-]+/g, "").replace(/s$/, "");
-  const typeWords = (node.shape ?? node.kind).replace(/s$/, "").split("-");
-  const typeNames = typeWords.map((_, index) => typeWords.slice(index).join(""));
+  const idSegments = (node.shape ?? node.kind).replace(/s$/, "").split("-");
+  const typeNames = idSegments.map((_, index) => idSegments.slice(index).join(""));
   return letters === "" || typeNames.includes(letters) || otherGenericNames.includes(letters);
 }
 
