@@ -12,6 +12,7 @@ import {
   allPages,
   checkGeneratedFile,
   checkGeneratedSections,
+  formatTable,
   guides,
   readCodeBlocks,
   readText,
@@ -71,8 +72,9 @@ test("the README has the current URL shortener metrics and list of guides", asyn
     ({ label, value, unit }) => `${label}: **${`${value} ${unit}`.trim()}**`,
   );
   const headline = `> ${formatLead(context.design, context.report)}\n>\n> ${metrics.join(" · ")}`;
-  const guideList = guides.map((guide) => `1. ${describePage(guide, ".")[0]}`).join("\n");
-  checkGeneratedSections("README.md", (name) => (name === "guides" ? guideList : headline));
+  const guideRows = guides.map((guide) => describePage(guide, "."));
+  const guideTable = formatTable(["Guide", "Task"], guideRows);
+  checkGeneratedSections("README.md", (name) => (name === "guides" ? guideTable : headline));
 });
 
 test("the README has at most 600 words", () => {
