@@ -1,4 +1,5 @@
 import { formatAmount, type MetricUnit } from "#src/analysis/metrics/definitions/metric-definition.ts";
+import { limitsOf, maxLoadOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatRateAndLoad } from "#src/analysis/metrics/text/format-verdict.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
@@ -102,10 +103,14 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
   loadLimit: {
     describe: (limit) => `Max throughput is ${limit}`,
     unit: "limit",
-    read: ({ report: { isUnsolved, loadLimit } }) => ({
-      value: isUnsolved === true ? null : (loadLimit?.load ?? Number.POSITIVE_INFINITY),
-      sourceIds: [loadLimit?.node ?? loadLimit?.journey].flatMap((id) => id ?? []),
-    }),
+    read: ({ report }) => {
+      const { loadLimit } = limitsOf(report);
+      const load = maxLoadOf(report) ?? loadLimit?.load ?? Number.POSITIVE_INFINITY;
+      return {
+        value: report.isUnsolved === true ? null : load,
+        sourceIds: [loadLimit?.node ?? loadLimit?.journey].flatMap((id) => id ?? []),
+      };
+    },
   },
   monthlyCost: {
     describe: (money) => `The monthly cost is ${money}`,

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
 import { readQuestion } from "../questions/read-question.ts";
@@ -73,4 +74,16 @@ test("goals round-trip through JSON, a new goal replaces a matching one, and inv
     fc.property(fc.oneof(fc.json(), fc.string()), (text) => readGoals(text).length === 0),
     { seed: 17 },
   );
+});
+
+test.each([
+  ["players reads 9k/s writes 200/s -> lb -> score api x7 -> memcached, mysql", 9200, "14,000"],
+  ["users reads 1k/s -> api -> postgres", 1000, "32,000"],
+])("a load goal for %s quotes the max throughput of the overview", (text, peakRate, expected) => {
+  const sketch = sketchFrom(text);
+  const goal = { type: "carries", amount: 50 } as const;
+  const question = goalsToQuestion(sketch, [goal]);
+  const { conditions } = evaluateDesign({ design: sketch, question, spec: sketch, skipsCommonConditions: true });
+  const gaps = conditions.map(({ result }) => describeGoalGap(goal, result, peakRate));
+  expect(gaps).toEqual([expect.stringContaining(expected)]);
 });
