@@ -188,3 +188,32 @@ function countEdgeMutations(): void {
     Reflect.set(window, "changedConnections", Number(Reflect.get(window, "changedConnections")) + inside);
   }).observe(layer, { attributes: true, childList: true, subtree: true });
 }
+
+test("a second drag from the same border adds a connection instead of moving the first", async ({ page }) => {
+  await openEmptyDesign(page);
+  const palette = page.getByLabel("Component palette");
+  for (const [name, x, y] of [
+    ["Service", 330, 300],
+    ["Cache", 740, 300],
+    ["Queue", 740, 500],
+  ] as const) {
+    await palette.getByRole("button", { name, exact: true }).click();
+    await page.mouse.click(x, y);
+    await page.keyboard.press("Escape");
+  }
+  const caller = await boxOf(componentNode(page, "Service"));
+  const border = { x: caller.x + caller.width, y: caller.y + caller.height / 2 };
+  await componentNode(page, "Service").hover();
+  for (const name of ["Cache", "Queue"]) {
+    // The pointer comes from the right, so it reaches the first connection's end before the card.
+    await page.mouse.move(border.x + 7, border.y);
+    await page.mouse.move(border.x - 2, border.y, { steps: 3 });
+    await expect(componentNode(page, "Service").locator('[data-side="right"]')).toBeVisible();
+    await page.mouse.down();
+    const callee = await boxOf(componentNode(page, name));
+    await page.mouse.move(callee.x + 90, callee.y + 30, { steps: 6 });
+    await page.mouse.up();
+    await expect(connection(page, new RegExp(`^Service to ${name}`))).toBeAttached();
+  }
+  await expect(connection(page, /^Service to /)).toHaveCount(2);
+});
