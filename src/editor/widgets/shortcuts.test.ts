@@ -7,6 +7,7 @@ const shortcuts = [
   ...["Ctrl+=", "Ctrl+Plus", "Ctrl+-", "Ctrl+0", "Shift+1", "Shift+2", "1", "2", "6", "-", "/", "?"],
   ...["V", "H", "C", "X", "N", "T", "F", "Shift+X", "Shift+F", "Alt+Shift+D", "Ctrl+Shift+M", "Ctrl+Shift+L"],
   ...["Delete", "Backspace", "Escape", "F2", "F6", "Shift+F6", "Ctrl+Alt+C", "Ctrl+Alt+V", "Alt+Z", "7", "E"],
+  ...["Ctrl+]", "Ctrl+Shift+]"],
 ];
 
 /** Builds a keyboard event from the typed character, the physical key code, and the modifiers. */
@@ -34,6 +35,9 @@ const layouts: Readonly<Record<string, readonly Row[]>> = {
     ["Ctrl+-", "-", "Minus", "ctrl"],
     ["Ctrl+0", "0", "Digit0", "ctrl"],
     ["Ctrl+/", "/", "Slash", "ctrl"],
+    ["Ctrl+]", "]", "BracketRight", "ctrl"],
+    ["Ctrl+Shift+]", "}", "BracketRight", "ctrl shift"],
+    ["Ctrl+Shift+]", "]", "BracketRight", "meta shift"],
     ["Shift+1", "!", "Digit1", "shift"],
     ["1", "1", "Digit1"],
     ["/", "/", "Slash"],

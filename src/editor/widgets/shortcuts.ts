@@ -37,7 +37,7 @@ function parseShortcut(text: string): Shortcut {
 export function matchShortcut(event: Keystroke, shortcuts: readonly string[]): string | null {
   const isAltGr = isTypedWithAltGr(event);
   const keystroke = isAltGr ? { ...withoutModifiers, key: event.key, code: event.code } : event;
-  const typed = keystroke.key.toLowerCase();
+  const typed = unshiftedBrackets.get(keystroke.key) ?? keystroke.key.toLowerCase();
   const physicalKey = isAltGr ? null : usLayoutKey(keystroke);
   return (
     shortcuts.find((text) => matchesShortcut(keystroke, typed, parseShortcut(text))) ??
@@ -47,6 +47,12 @@ export function matchShortcut(event: Keystroke, shortcuts: readonly string[]): s
     null
   );
 }
+
+/** A browser reports Ctrl+Shift+] as "}", except on macOS. */
+const unshiftedBrackets: ReadonlyMap<string, string> = new Map([
+  ["{", "["],
+  ["}", "]"],
+]);
 
 const withoutModifiers = { ctrlKey: false, metaKey: false, shiftKey: false, altKey: false };
 
@@ -64,7 +70,7 @@ function matchesShortcut(keystroke: Keystroke, key: string, shortcut: Shortcut):
   if (key !== shortcut.key || keystroke.altKey !== shortcut.alt) return false;
   if ((keystroke.ctrlKey || keystroke.metaKey) !== shortcut.command) return false;
   // Ignore an extra Shift for a symbol such as "?", which requires Shift on some layouts but not on others.
-  const isSymbol = key.length === 1 && !/[a-z0-9]/.test(key);
+  const isSymbol = key.length === 1 && !/[a-z0-9[\]]/.test(key);
   return keystroke.shiftKey === shortcut.shift || (isSymbol && !shortcut.shift);
 }
 
