@@ -62,7 +62,8 @@ test("an unnamed design has the name of its contents in the editor, in exports, 
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users 1k/s -> shop api -> redis");
   await page.keyboard.press("Enter");
   await expect(designName(page)).toHaveValue(name);
-  await renameDesign(page, "Shop");
+  await designName(page).click();
+  await page.keyboard.type("Shop\n");
   await expect(page).toHaveTitle("Shop – Plimsoll");
   await renameDesign(page, "");
   await expect(page).toHaveTitle(`${name} – Plimsoll`);

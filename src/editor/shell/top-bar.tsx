@@ -1,6 +1,7 @@
 import { Code, Gauge, Redo2, Undo2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { designName, toStoredName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -111,6 +112,7 @@ function HistoryButton({
 /** Edits the design's name inline. Blank input restores the automatic name. */
 function DesignName() {
   const name = useSession((state) => designName(state.stored));
+  const isAutomatic = useSession((state) => state.stored.name === defaultDesignName);
   const isReadOnly = useIsReadOnly();
   const { run } = useSessionCommands();
   const textInput = useTextEditing({
@@ -129,6 +131,10 @@ function DesignName() {
       maxLength={limits.labelLength}
       size={clamp((textInput.text || name).length, 8, 40)}
       spellCheck={false}
+      onFocus={(event) => {
+        textInput.handlers.onFocus();
+        if (isAutomatic) event.currentTarget.select();
+      }}
       onKeyDown={(event) => {
         if (isEnterOrEscape(event)) event.currentTarget.blur();
       }}
