@@ -61,3 +61,8 @@ test("a guide shows its image between its sections", async () => {
 test("the contributor pages open the index", async () => {
   expect(await loadManualPage("architecture")).toMatchObject({ title: "Plimsoll manual", anchor: "for-contributors" });
 });
+
+test("the model accuracy page shows no Markdown escapes", async () => {
+  const markdown = markdownOf(await loadManualPage("fidelity"));
+  expect(markdown).toContain("| < 1e-7% |");
+});

@@ -47,7 +47,8 @@ function withRouteLinks(markdown: string, path: string): string {
 }
 
 function toContent(markdown: string, path: string): ManualText["content"] {
-  const withoutMarkers = markdown.replace(/^<!--.*-->/gm, "");
+  // The view treats "<" and "]" as plain text, so it would show the backslash that escapes them.
+  const withoutMarkers = markdown.replace(/^<!--.*-->/gm, "").replace(/\\([<\]])/g, "$1");
   return withoutMarkers.split(/^(!\[.*\]\(.*\))/m).map((text) => {
     const [, alt, link = ""] = /^!\[(.*)\]\((.*)\)$/.exec(text) ?? [];
     if (alt === undefined) return withRouteLinks(text, path);

@@ -50,7 +50,7 @@ export function ManualPage({ name, onHome }: { readonly name: string; readonly o
                 <MarkdownView key={item} source={item} heading="h2" />
               ) : (
                 // The size of a screenshot reserves its space, so that a linked section stays in view.
-                <img key={item.url} src={item.url} alt={item.alt} width={1440} height={900} />
+                <img key={item.url} src={item.url} alt={item.alt} width={1152} height={720} />
               ),
             )}
           </>
