@@ -114,6 +114,44 @@ test("each menu has only the common actions, and a card has at most eight", asyn
   await expectMenu([...cardLabels, "Remove from view"]);
 });
 
+test("a menu hands over to the picker or dialog that it opens, and can unlock a card", async ({ page }) => {
+  await openTemplate(page);
+  const choose = (name: RegExp) => page.getByRole("menuitem", { name }).click();
+  const card = componentNode(page, "Links DB");
+
+  await card.click({ button: "right" });
+  await choose(/^Group/);
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await page
+    .getByRole("menu", { name: "Group as" })
+    .getByRole("menuitem", { name: /^Group/ })
+    .click();
+  await expect(page.getByRole("button", { name: /^Undo.*Add group around/ })).toBeEnabled();
+  await page.keyboard.press("ControlOrMeta+z");
+
+  await card.click();
+  await page.keyboard.press("ControlOrMeta+Shift+l");
+  await card.click({ button: "right" });
+  await choose(/^Lock or unlock/);
+  await expect(page.getByRole("button", { name: /^Undo.*Unlock/ })).toBeEnabled();
+
+  const menu = page.getByRole("button", { name: "Menu", exact: true });
+  for (const _ of ["loads the dialog", "opens it at once"]) {
+    await menu.click();
+    await choose(/^Export image/);
+    await expect(page.getByRole("tab", { name: /^Image/ })).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(menu).toBeFocused();
+  }
+});
+
+test("the command palette keeps its best match in view while you type", async ({ page }) => {
+  await openTemplate(page);
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("group", { delay: 100 });
+  await expect(page.getByRole("dialog").getByRole("option", { selected: true })).toBeInViewport();
+});
+
 const shortcuts: Readonly<Record<string, string>> = {
   "Move to group": "Ctrl Shift M",
   "Lock or unlock": "Ctrl Shift L",

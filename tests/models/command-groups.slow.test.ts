@@ -101,9 +101,9 @@ describe("commandGroups", () => {
     expect(first("undo", ["Undo"])).toBe("part Undo");
   });
 
-  it("lists other disabled actions last, so that their reason stays visible", () => {
+  it("lists other disabled actions last, and only in a search", () => {
     expect(hits("selection").at(-1)).toBe("Cut the selection");
-    expect(hits("").slice(-2)).toEqual(["Undo", "Cut the selection"]);
+    expect(hits("")).not.toContain("Cut the selection");
   });
 
   it("starts with the suggested next component and ends with a plain box named after the query", () => {

@@ -1,3 +1,4 @@
+import { isLocked } from "#src/core/design/queries.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -82,7 +83,9 @@ const actionsByTarget = { node: nodeActions, edge: edgeActions, canvas: canvasAc
 
 function actionIdsOf(on: OpenMenu["on"], { diagram, selectedNodes }: SessionState): readonly string[] {
   const node = on.type === "node" && selectedNodes.size === 1 ? diagram.nodes.get(on.id) : undefined;
-  return node !== undefined && isContainerKind(node.kind) ? containerActions : actionsByTarget[on.type];
+  const ids = node !== undefined && isContainerKind(node.kind) ? containerActions : actionsByTarget[on.type];
+  const offersUnlock = on.type === "node" && isLocked(diagram, on.id);
+  return ids.map((id) => (offersUnlock && (id === "wrap" || id === "unwrap") ? "lock" : id));
 }
 
 export function CanvasMenus() {

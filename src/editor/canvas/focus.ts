@@ -14,7 +14,7 @@ export function focusItem(id: string): void {
   const focused = document.activeElement;
   const attempt = () => {
     const { activeElement } = document;
-    if (activeElement !== focused && activeElement?.matches("input[role=combobox]")) return;
+    if (activeElement !== focused && activeElement?.matches("input[role=combobox], [role^=menu]")) return;
     if (activeElement?.matches("input, textarea") && itemIdAt(activeElement) === id) return;
     const element = itemElement(id);
     if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });

@@ -1,5 +1,5 @@
 import { Command } from "cmdk";
-import { type ReactNode, useLayoutEffect, useState } from "react";
+import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { classNames } from "./class-names.ts";
 import styles from "./command-palette.module.css";
 import { isolateRtl } from "./isolate-rtl.tsx";
@@ -47,9 +47,12 @@ export function CommandPalette({
   }, [element]);
   const [query, setQuery] = useState("");
   const [errorMessage, setErrorMessage] = useState("");
+  const list = useRef<HTMLDivElement>(null);
   function search(text: string): void {
     setQuery(text);
     setErrorMessage("");
+    // The list scrolls to the previous highlight before the highlight moves to the first result.
+    requestAnimationFrame(() => list.current?.scrollTo({ top: 0 }));
   }
   const groups = find(query.trim()).filter(({ commands }) => commands.length > 0);
   return (
@@ -71,7 +74,7 @@ export function CommandPalette({
         <p className={styles["refusal"]} role="status">
           {errorMessage}
         </p>
-        <Command.List className={styles["list"]} label={label}>
+        <Command.List ref={list} className={styles["list"]} label={label}>
           <Command.Empty className={styles["empty"]}>No results. Try a different search.</Command.Empty>
           {/* The key includes the query, so that the highlight resets when the query changes. */}
           {groups.map((group) => (

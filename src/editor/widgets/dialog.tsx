@@ -27,6 +27,7 @@ export function Dialog({ open, ...rest }: DialogProps) {
   return open ? <OpenDialog {...rest} /> : null;
 }
 
+const OPEN_MENU_BUTTON = "button[aria-haspopup=menu][aria-expanded=true]";
 const FOCUSABLE = ":is(input, select, textarea, button, a[href], [tabindex='0']):not(:disabled)";
 
 /**
@@ -56,6 +57,8 @@ function OpenDialog({
   children,
 }: Omit<DialogProps, "open">) {
   const [element, setElement] = useState<HTMLDialogElement | null>(null);
+  // The browser can't return focus to the menu item that opened the dialog, because the item is gone by then.
+  const [menuButton] = useState(() => document.querySelector<HTMLElement>(OPEN_MENU_BUTTON));
   const pressedOutside = useRef(false);
   const titleId = useId();
   const descriptionId = useId();
@@ -63,8 +66,11 @@ function OpenDialog({
     if (element === null) return;
     element.showModal();
     findInitialFocus(element).focus();
-    return () => element.close();
-  }, [element]);
+    return () => {
+      element.close();
+      menuButton?.focus();
+    };
+  }, [element, menuButton]);
   return (
     <dialog
       ref={setElement}

@@ -16,7 +16,7 @@ import { selectedItems } from "#src/editor/session/style-actions.ts";
 import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
-import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
+import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { arrangeActions } from "./arrange-actions.ts";
@@ -59,7 +59,9 @@ export function ArrangeMenu() {
     [tools],
   );
   useRegisteredActions(actions);
-  if (point === null) return null;
+  // Two open menus would take focus from each other, which closes both.
+  const isContextMenuOpen = useCanvas(({ menu }) => menu !== null);
+  if (point === null || isContextMenuOpen) return null;
   return (
     <MenuAtPoint
       point={point}
