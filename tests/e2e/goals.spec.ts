@@ -7,7 +7,7 @@ test("a goal updates as instances change, survives a reload, and exports as a qu
   await page.goto("/");
   await pressButton(page, /^Blank canvas/);
   await designName(page).waitFor();
-  await quickAdd(page, "fans 1k/s -> api");
+  await quickAdd(page, "fans 1k/s -> api x2");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(10);
   await runCommandWhenAnalyzed(page, "Set a goal");
   const goal = region(page, "Goal");

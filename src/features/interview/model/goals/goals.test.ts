@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
 import { readQuestion } from "../questions/read-question.ts";
@@ -12,6 +13,7 @@ import { describeGoalGap, type Goal, goalsToQuestion, readGoals, withGoal } from
  * limit its safe load to between 0.75× and 1×.
  */
 const design = await loadSpec(await questionOf("retry-storm"));
+const reportAt1000 = solve(sketchFrom("users reads 1k/s -> api")).report;
 const journey = "plain-order";
 
 const goals: readonly Goal[] = [
@@ -38,7 +40,7 @@ test("each goal is evaluated at the design's own load", () => {
 test("only a missed goal states its distance, and throughput is a request rate", () => {
   const request = { design, question: goalsToQuestion(design, goals), spec: design, skipsCommonConditions: true };
   const gaps = evaluateDesign(request).conditions.map(({ result }, index) =>
-    describeGoalGap(goals[index] as Goal, result, 1000)?.replaceAll(/\s/g, " "),
+    describeGoalGap(goals[index] as Goal, result, reportAt1000)?.replaceAll(/\s/g, " "),
   );
   expect(gaps).toEqual([
     undefined,
@@ -58,7 +60,7 @@ test.each([
   [1.1, 2, "45% below"],
 ])("a limit of %d× peak against a goal of %d× is %s it", (value, amount, text) => {
   const result = { holds: false, value, found: "", at: [] };
-  expect(describeGoalGap({ type: "carries", amount }, result, 1000)).toContain(text);
+  expect(describeGoalGap({ type: "carries", amount }, result, reportAt1000)).toContain(text);
 });
 
 test("goals export as a valid question that starts with only the clients", async () => {
@@ -77,13 +79,14 @@ test("goals round-trip through JSON, a new goal replaces a matching one, and inv
 });
 
 test.each([
-  ["players reads 9k/s writes 200/s -> lb -> score api x7 -> memcached, mysql", 9200, "14,000"],
-  ["users reads 1k/s -> api -> postgres", 1000, "32,000"],
-])("a load goal for %s quotes the max throughput of the overview", (text, peakRate, expected) => {
+  ["players reads 9k/s writes 200/s -> lb -> score api x7 -> memcached, mysql", "14,000"],
+  ["users reads 1k/s -> api -> postgres", "32,000"],
+  ["users reads 10k/s -> api (instances=1, capacityPerSecond=13950)", "13,900"],
+])("a load goal for %s quotes the max throughput of the overview", (text, expected) => {
   const sketch = sketchFrom(text);
   const goal = { type: "carries", amount: 50 } as const;
   const question = goalsToQuestion(sketch, [goal]);
   const { conditions } = evaluateDesign({ design: sketch, question, spec: sketch, skipsCommonConditions: true });
-  const gaps = conditions.map(({ result }) => describeGoalGap(goal, result, peakRate));
+  const gaps = conditions.map(({ result }) => describeGoalGap(goal, result, solve(sketch).report));
   expect(gaps).toEqual([expect.stringContaining(expected)]);
 });

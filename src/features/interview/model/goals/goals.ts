@@ -1,11 +1,13 @@
 import * as v from "valibot";
+import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { idSchema, listOf, nonNegative, type Parsed, recordOf } from "#src/core/design/schema-builders.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatRateOf } from "#src/core/util/format.ts";
-import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import {
   digitsAgainst,
@@ -106,19 +108,19 @@ export function goalsToQuestion(design: Design, goals: readonly Goal[]): Questio
 /** Rounds up, so that a missed goal is never "0% below". The epsilon absorbs floating-point error. */
 const percentBelow = (value: number, goal: number): number => Math.max(1, Math.ceil((1 - value / goal) * 100 - 1e-6));
 
-/**
- * States how far the design is from a goal that it misses, or returns null if it doesn't miss it. `peakRate` is in
- * req/s.
- */
-export function describeGoalGap(goal: Goal, { holds, value, found }: CheckResult, peakRate: number): string | null {
+/** States how far the design is from a goal that it misses, or returns null if it doesn't miss it. */
+export function describeGoalGap(goal: Goal, result: CheckResult, report: HeadlineReport | null): string | null {
+  const { holds, value, found } = result;
   if (holds !== false) return null;
   if (value == null) return `${found}.`;
   switch (goal.type) {
     case "carries": {
       const gap = `${percentBelow(value, goal.amount)}% below the goal`;
-      return peakRate > 0
-        ? `Max throughput is ${formatMaxRateOf(value * peakRate, { loads: [peakRate, goal.amount * peakRate] })}, ${gap} of ${formatRateOf(goal.amount * peakRate)}.`
-        : `Max throughput is ${gap}.`;
+      const peakRate = report === null ? 0 : peakRateOf(report);
+      if (report === null || peakRate === 0) return `Max throughput is ${gap}.`;
+      const goalRate = goal.amount * peakRate;
+      const digits = digitsOfLimit(value * peakRate, { loads: [goalRate] });
+      return `Max throughput is ${formatThroughput(report, value * peakRate, digits)}, ${gap} of ${formatRateOf(goalRate)}.`;
     }
     case "survives":
       return `${found}.`;

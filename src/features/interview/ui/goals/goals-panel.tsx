@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -96,13 +95,13 @@ interface GoalResultsProps {
 
 function GoalResults({ evaluator, goals, onRemove }: GoalResultsProps) {
   const design = useDesign();
-  const peakRate = useSession(({ report }) => (report === null ? 0 : peakRateOf(report)));
+  const report = useSession((state) => state.report);
   const { evaluation, failure } = useStore(evaluator.store);
   const rows = goalsToQuestion(design, goals).expects.flatMap(({ says }, index) => {
     const goal = goals[index];
     const evaluated = evaluation?.conditions.length === goals.length ? evaluation.conditions[index] : undefined;
     if (goal === undefined) return [];
-    const subtitle = evaluated === undefined ? null : describeGoalGap(goal, evaluated.result, peakRate);
+    const subtitle = evaluated === undefined ? null : describeGoalGap(goal, evaluated.result, report);
     return [
       { ...evaluated?.result, goal, id: goalId(goal), title: says, subtitle, isMet: evaluated?.result.holds ?? null },
     ];
