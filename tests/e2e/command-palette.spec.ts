@@ -127,6 +127,7 @@ test("a menu hands over to the picker or dialog that it opens, and can unlock a 
     .getByRole("menuitem", { name: /^Group/ })
     .click();
   await expect(page.getByRole("button", { name: /^Undo.*Add group around/ })).toBeEnabled();
+  await expect(page.locator(".react-flow__node:focus")).toHaveAccessibleName(/^Group/);
   await page.keyboard.press("ControlOrMeta+z");
 
   await card.click();

@@ -17,6 +17,7 @@ import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { focusItem } from "../focus.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { arrangeActions } from "./arrange-actions.ts";
@@ -99,7 +100,8 @@ function wrapSelection(tools: CanvasTools, option: GroupOption): void {
   if (!session.runOrNotify(label, groupItems, { ids, container, kinds: kindDirectory })) return;
   session.select([container.id], []);
   // A plain group displays no name, so don't prompt for one.
-  if (!isPlain) startEditing(tools, container.id);
+  if (isPlain) focusItem(container.id);
+  else startEditing(tools, container.id);
 }
 
 /** The most recently copied properties. They last until the page closes, so they can be pasted into another design. */
