@@ -46,8 +46,8 @@ test(guide, async ({ page }) => {
     const cdn = await boxOf(componentNode(page, "CloudFront"));
     await page.keyboard.press("Escape");
     await componentNode(page, "Mobile app").hover();
-    const border = { x: app.x + app.width, y: app.y + app.height / 2 };
-    await dragBetween(page, border, centerOf(cdn));
+    const dot = { x: app.x + app.width + 10, y: app.y + app.height / 2 };
+    await dragBetween(page, dot, centerOf(cdn));
     await expect(page.getByRole("group", { name: /^Mobile app to CloudFront/ })).toBeAttached();
     await componentNode(page, "Mobile app").click();
     await componentNode(page, "Browser").click({ modifiers: ["Shift"] });
