@@ -19,7 +19,7 @@ test("the inspector fills the pane, leads with the fix, and returns to the analy
   await expect(analysisTab(page, "Overview")).toBeHidden();
   expect((await boxOf(inspector)).y).toBeLessThanOrEqual(tabs.y);
   await expect(fix).toBeInViewport();
-  await expect(inspector).toContainText(/It gets.*Apply.*Capacity.*Product.*Monthly cost/);
+  await expect(inspector).toContainText(/It gets.*Apply.*Capacity.*Product.*Cost.*Metrics/);
 
   await test.step("a stepper stays under the pointer when the fixes disappear", async () => {
     const more = inspector.getByRole("button", { name: "Increase instances" });

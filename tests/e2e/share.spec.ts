@@ -37,7 +37,7 @@ async function openShareTab(page: Page, tab: string): Promise<void> {
   await openTemplate(page, title);
   await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   await press(page, "Share");
-  await expect(page.getByRole("tab", { selected: true })).toHaveText(/^Image/);
+  await expect(page.getByRole("dialog").getByRole("tab", { selected: true })).toHaveText(/^Image/);
   await page.getByRole("tab", { name: new RegExp(`^${tab}`) }).click();
 }
 
