@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { openInspectorGroup, openSection } from "./support/analysis-pane.ts";
+import { openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, designName, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { undoAll } from "./support/undo.ts";
@@ -152,4 +153,28 @@ test("a number applies as it's typed, and invalid input stays in its field after
   await users.fill("");
   await users.blur();
   await expect(page.getByText(/^Enter a number/)).toBeHidden();
+});
+
+test("a late frame doesn't take focus from the next text", async ({ page }) => {
+  await openEmptyDesign(page);
+  const editor = page.getByRole("textbox", { name: "Edit text" });
+  await page.mouse.dblclick(300, 200);
+  await editor.fill("First");
+
+  // Ending an edit focuses its item in the next frame. Hold that frame back, as a busy machine does.
+  const heldFrames = await page.evaluateHandle(() => {
+    const callbacks: FrameRequestCallback[] = [];
+    const request = window.requestAnimationFrame;
+    const hold = () => Object.assign(window, { requestAnimationFrame: (each: never) => callbacks.push(each) });
+    window.addEventListener("keydown", hold, { capture: true });
+    window.addEventListener("keyup", () => Object.assign(window, { requestAnimationFrame: request }));
+    return callbacks;
+  });
+  await page.keyboard.press("Escape");
+  await page.mouse.dblclick(300, 400);
+  await expect(editor).toBeFocused();
+  await heldFrames.evaluate((callbacks) => {
+    for (const callback of callbacks) callback(performance.now());
+  });
+  await expect(editor).toBeFocused();
 });

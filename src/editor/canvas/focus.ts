@@ -8,13 +8,15 @@ function itemElement(id: string): Element | null {
   );
 }
 
+const editorsAndPickers = ".react-flow :is(input, textarea), input[role=combobox], [role^=menu]";
+
 /** Focuses a node or an edge after it mounts, unless a picker or an inline editor has opened in the meantime. */
 export function focusItem(id: string): void {
   let tries = 0;
   const focused = document.activeElement;
   const attempt = () => {
     const { activeElement } = document;
-    if (activeElement !== focused && activeElement?.matches("input[role=combobox], [role^=menu]")) return;
+    if (activeElement !== focused && activeElement?.matches(editorsAndPickers)) return;
     if (activeElement?.matches("input, textarea") && itemIdAt(activeElement) === id) return;
     const element = itemElement(id);
     if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });
