@@ -114,9 +114,10 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
   const id = new URL(page.url()).hash.split("/").at(-1) ?? "";
 
   await test.step("the recovery page lists and downloads a design", async () => {
+    // Leave first, because the editor may still be loading its own scripts.
+    await page.goto("about:blank");
     const scripts: string[] = [];
     page.on("request", (request) => scripts.push(request.url()));
-    await page.goto("about:blank");
     await page.goto("/#/recover");
     await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
     expect(scripts.filter((script) => /application|[.]worker/.test(script))).toEqual([]);
