@@ -1,3 +1,4 @@
+import { capitalize } from "#src/core/util/format.ts";
 import { graphemesOf, joinWithAnd } from "#src/core/util/intl-text.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Design, DesignEdge, DesignNode, Endpoint, Entity, Journey, Table } from "./document.ts";
@@ -35,7 +36,107 @@ export function isOrAre(id: string): string {
   return isDerivedId(id) ? "are" : "is";
 }
 
-/** Returns a journey's name, or its ID if it has no name. A row is named after its service: "Cart: writes". */
+type JourneyTables = Pick<Design, "journeys" | "nodes">;
+
+/** Names a journey or row on its own, as in a table cell: "Writes", "Writes to Cart", or "Follow a link". */
+export function journeyLabel(design: JourneyTables, id: string): string {
+  return wordingOf(design, id).label;
+}
+
+/** Names a journey or row inside a sentence: writes, writes to Cart, or “Follow a link” with its quotes. */
+export function journeyPhrase(design: JourneyTables, id: string): string {
+  return wordingOf(design, id).phrase;
+}
+
+/** Starts a sentence with a journey and the verb that agrees with it: "Writes miss" or "“Checkout” misses". */
+export function journeyWithVerb(design: JourneyTables, id: string, singular: string, plural: string): string {
+  const { phrase, isPlural } = wordingOf(design, id);
+  return `${capitalize(phrase)} ${isPlural ? plural : singular}`;
+}
+
+interface Wording {
+  readonly label: string;
+  readonly phrase: string;
+  readonly isPlural: boolean;
+}
+
+/** What a generated name says about a journey. */
+interface Traffic {
+  /** "reads", "writes", or "requests". */
+  readonly noun: string;
+  readonly source: string;
+  readonly service?: string;
+  /** Tells apart journeys that are otherwise named the same. */
+  readonly number?: number;
+}
+
+function wordingOf(design: JourneyTables, id: string): Wording {
+  const wordings = wordingsOf(design);
+  const own = wordings.get(id);
+  if (own !== undefined) return own;
+  const { journeyId, serviceId } = parseRowId(id);
+  const journey = design.journeys.get(id) ?? design.journeys.get(journeyId);
+  if (journey === undefined || serviceId === null) return nameWording(id);
+  const { source, operation = "read" } = journey;
+  return unusedWording(design, { noun: `${operation}s`, source, service: nodeName(design, serviceId) }, wordings);
+}
+
+/** Words every journey that isn't a row. Names that a person chose come first, so that they never get a number. */
+const wordingsOf = memoize((design: JourneyTables): ReadonlyMap<string, Wording> => {
+  const wordings = new Map<string, Wording>();
+  const generated = new Map<string, Traffic>();
+  for (const journey of design.journeys.values()) {
+    if (parseRowId(journey.id).serviceId !== null) continue;
+    const traffic = readGeneratedName(design, journey);
+    if (traffic === null) wordings.set(journey.id, nameWording(recordName(journey)));
+    else generated.set(journey.id, traffic);
+  }
+  for (const [id, traffic] of generated) wordings.set(id, unusedWording(design, traffic, wordings));
+  return wordings;
+});
+
+function nameWording(name: string): Wording {
+  return { label: name, phrase: `“${name}”`, isPlural: false };
+}
+
+const generatedName = /^(?:(.+): )?(reads|writes|requests)(?: (\d{1,3}))?$/is;
+
+/** Reads a stored name such as "Reads", "Users: writes 2", or "Cart from Users: reads". Null for any other name. */
+function readGeneratedName(design: JourneyTables, journey: Journey): Traffic | null {
+  const [, owner, noun, digits = "1"] = generatedName.exec(recordName(journey)) ?? [];
+  if (noun === undefined) return null;
+  const traffic = { noun: noun.toLowerCase(), source: journey.source, number: Number(digits) };
+  const client = nodeName(design, journey.source);
+  if (owner === undefined || owner === client || owner === client.slice(0, limits.labelLength - 16)) return traffic;
+  const service = [...design.nodes.values()]
+    .map(recordName)
+    .find((name) => owner === name || owner.startsWith(`${name} from `));
+  return service === undefined ? null : { ...traffic, service };
+}
+
+function unusedWording(design: JourneyTables, traffic: Traffic, others: ReadonlyMap<string, Wording>): Wording {
+  const { noun, source, service, number = 1 } = traffic;
+  const from = needsClientName(design, source) ? ` from ${nodeName(design, source)}` : "";
+  const to = service === undefined ? "" : ` to ${service}`;
+  const phrase = `${noun}${number === 1 ? "" : ` ${number}`}${from}${to}`;
+  const label = capitalize(phrase);
+  const isTaken = [...others.values()].some((other) => other.label === label);
+  if (isTaken) return unusedWording(design, { ...traffic, number: number + 1 }, others);
+  // "Writes 2" only reads well as a name.
+  return number === 1 ? { label, phrase, isPlural: true } : nameWording(label);
+}
+
+/** Whether another client has traffic too. A client without traffic doesn't change what the others are called. */
+function needsClientName(design: JourneyTables, source: string): boolean {
+  const journeys = [...design.journeys.values()];
+  const active = journeys.filter(({ ratePerSecond }) => ratePerSecond !== 0);
+  const isFromOtherClient = (journey: Journey): boolean =>
+    journey.source !== source &&
+    (design.nodes.get(journey.source)?.kind === "client" || generatedName.test(recordName(journey)));
+  return (active.length > 0 ? active : journeys).some(isFromOtherClient);
+}
+
+/** Returns the name that files and JSON have, such as "Cart: writes". People see `journeyLabel` or `journeyPhrase`. */
 export function journeyName(design: Pick<Design, "journeys" | "nodes">, id: string): string {
   const { journeyId, serviceId } = parseRowId(id);
   const journey = design.journeys.get(journeyId);
