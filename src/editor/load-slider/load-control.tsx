@@ -3,7 +3,7 @@ import { totalUserCount } from "#src/analysis/compile/journey-rates.ts";
 import { totalPeakRate } from "#src/analysis/compile/peak-rates.ts";
 import { maxLoadOf, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
-import { formatNumber } from "#src/core/util/format.ts";
+import { formatMultiple, formatNumber } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import {
@@ -62,11 +62,14 @@ export function LoadControl(): ReactNode {
   useEffect(() => pageFieldStore.setDraft("/Load", null), [load]);
 
   function previewRate(rate: number): string | null {
-    if (rate < rateAt(range.min) || rate > rateAt(range.max)) {
+    const rounded = roundRate(rate);
+    if (rounded < rateAt(range.min) || rounded > rateAt(range.max)) {
       const nextStep = plan === null ? "select a client and set its rate" : "change the plan's target load";
-      return `You can preview ${formatRate(range.min)} to ${formatRate(range.max)} req/s. For another load, ${nextStep}.`;
+      const rates = `${formatRate(range.min)} to ${formatRate(range.max)} req/s`;
+      const multiples = `${formatMultiple(range.min)} to ${formatMultiple(range.max)}`;
+      return `You can preview ${rates} (${multiples}). For another load, ${nextStep}.`;
     }
-    preview(rate === rateAt(1) ? 1 : rate / peakRate);
+    preview(rounded === rateAt(1) ? 1 : roundToDigits(rate / peakRate, 12));
     return null;
   }
 
@@ -92,6 +95,7 @@ export function LoadControl(): ReactNode {
             label="Load"
             unit="req/s"
             value={rateAt(load)}
+            baseValue={peakRate}
             step={rateAt(0.1)}
             onCommit={previewRate}
           />

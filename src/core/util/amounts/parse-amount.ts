@@ -1,5 +1,6 @@
 import { unique } from "../collections.ts";
 import { formatNumber, NO_VALUE } from "../format.ts";
+import { roundToDigits } from "../numbers.ts";
 import { type AmountCandidate, parseAmountCandidates } from "./amount-candidates.ts";
 import { fieldUnitOf, type Measure } from "./field-units.ts";
 import { normalizeNumberText } from "./normalize-number-text.ts";
@@ -16,6 +17,8 @@ export interface AmountField {
   readonly integer?: boolean | undefined;
   /** The field's current value. If the user submits its displayed text unchanged, this exact number is kept. */
   readonly value?: number | null | undefined;
+  /** If set, the field also accepts a multiple of this value, such as `5x`. */
+  readonly baseValue?: number | undefined;
 }
 
 type ParsedAmount =
@@ -51,10 +54,14 @@ export function parseAmount(text: string, field: AmountField = {}): ParsedAmount
     return { kind: "value", value: field.value, isConverted: false };
   }
   const unit = fieldUnitOf(field.unit, field.measure);
-  const candidates = parseAmountCandidates(normalized, unit).filter(
+  const amounts = parseAmountCandidates(normalized, unit).filter(
     (candidate, _, all) => !isDecimalReadingOfInteger(candidate, all, field),
   );
-  if (candidates.length === 0) return { kind: "problem", message: formatHints[unit.measure] };
+  const candidates = amounts.length > 0 ? amounts : parseMultiples(normalized, field);
+  if (candidates.length === 0) {
+    const multipleHint = field.baseValue === undefined ? "" : " Or enter a multiple, such as 5x.";
+    return { kind: "problem", message: formatHints[unit.measure] + multipleHint };
+  }
   const allowed = candidates.filter(({ value }) => validateBounds(value, field) === null);
   const likely = allowed.filter(({ isUnlikely }) => !isUnlikely);
   const best = likely.length > 0 ? likely : allowed;
@@ -65,6 +72,15 @@ export function parseAmount(text: string, field: AmountField = {}): ParsedAmount
   }
   if (values.length > 1) return { kind: "choice", values };
   return { kind: "value", value, isConverted: best[0]?.isConverted === true };
+}
+
+function parseMultiples(text: string, { baseValue }: AmountField): readonly AmountCandidate[] {
+  if (baseValue === undefined) return [];
+  return parseAmountCandidates(text, fieldUnitOf("×")).map((factor) => ({
+    ...factor,
+    value: roundToDigits(factor.value * baseValue, 15),
+    isConverted: true,
+  }));
 }
 
 /** In an integer field, "1,000" always means one thousand, never 1.000. */

@@ -1,5 +1,5 @@
 import { Minus, Plus } from "lucide-react";
-import { type JSX, type KeyboardEvent, useRef, useState } from "react";
+import { type JSX, type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
 import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
@@ -26,6 +26,8 @@ interface NumberFieldProps extends Omit<FieldProps, "label"> {
   readonly isUnitHidden?: boolean;
   /** The type of quantity that the field holds, if its unit doesn't imply it. */
   readonly measure?: Measure;
+  /** If set, the user can type a multiple of this value, such as `5x`. Enter then shows the formatted result. */
+  readonly baseValue?: number;
   readonly min?: number;
   readonly max?: number;
   /** The arrow key increment. Shift multiplies it by 10. */
@@ -55,6 +57,7 @@ export function NumberField({
   unit,
   isUnitHidden = false,
   measure,
+  baseValue,
   min,
   max,
   step = 1,
@@ -69,14 +72,20 @@ export function NumberField({
   hint,
   ...field
 }: NumberFieldProps) {
-  const rule = { min, max, integer, unit, measure };
+  const rule = { min, max, integer, unit, measure, baseValue };
   const isLocked = useIsDisabled(disabled);
   const input = useRef<HTMLInputElement>(null);
   const [converted, setConverted] = useState<{ readonly text: string; readonly value: number } | null>(null);
   const editor = useTextEditing({ label, committedText: formatFieldAmount(value), commit, isAtomic: true });
   const [isFocused, setFocused] = useState(false);
+  const [isEntered, setEntered] = useState(false);
   // A lone thousands separator would be ambiguous once edited, so it appears only while the field is at rest.
-  const isAtRest = !isFocused && value !== null && editor.text === formatFieldAmount(value);
+  const showsResult = isFocused && isEntered && !editor.isEditing && editor.error === undefined;
+  const isAtRest = (!isFocused || showsResult) && value !== null && editor.text === formatFieldAmount(value);
+  // Select the result, so that typing replaces it along with its separators.
+  useLayoutEffect(() => {
+    if (showsResult) input.current?.select();
+  }, [showsResult]);
   const parsedText = editor.text === "" ? null : parseAmount(editor.text, { ...rule, value });
 
   function commit(text: string): string | null {
@@ -100,7 +109,7 @@ export function NumberField({
   }
 
   function stepBy(amount: number): void {
-    const typed = parseAmount(editor.text, { unit, measure, value });
+    const typed = parseAmount(editor.text, { unit, measure, baseValue, value });
     const from = typed.kind === "value" ? typed.value : (value ?? stepFrom ?? min ?? 0);
     const moved = roundToDigits(from + amount, 12);
     const bounded = clamp(moved, min ?? Number.NEGATIVE_INFINITY, max ?? Number.POSITIVE_INFINITY);
@@ -111,6 +120,7 @@ export function NumberField({
 
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
     if (isComposing(event)) return;
+    if (event.key === "Enter" && baseValue !== undefined) setEntered(true);
     if (event.key === "Enter") editor.finishEditing();
     if (event.key === "Escape") {
       event.currentTarget.blur();
@@ -169,6 +179,7 @@ export function NumberField({
             onFocus={(event) => {
               editor.handlers.onFocus();
               setFocused(true);
+              setEntered(false);
               onFocusChange?.(true);
               // Replace the text before selecting it, because a later render would clear the selection.
               if (event.target.value !== editor.text) event.target.value = editor.text;
