@@ -1,5 +1,6 @@
 import { describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
+import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -12,5 +13,6 @@ export function leadAnswer(
 ): Omit<Analysis["answer"], "edits"> {
   const fixes = found.map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
   const isFlowGuessed = guessedFlowOf(state.design, shown).caveat !== null;
-  return { text: formatLead(state.design, shown), fixes, ...(isFlowGuessed && { isFlowGuessed }) };
+  const text = [formatLead(state.design, shown), ...answerCaveats(state.design, shown)].join(" ");
+  return { text, fixes, ...(isFlowGuessed && { isFlowGuessed }) };
 }

@@ -8,7 +8,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { openFiles } from "#src/io/open-file.ts";
-import { verdictBanner } from "#src/io/report/sections/verdict.ts";
+import { answerBlocks } from "#src/io/report/sections/verdict.ts";
 import { whatIf } from "./api.ts";
 import { editDesign } from "./edit-design.ts";
 import { analysisOf } from "./results.ts";
@@ -35,7 +35,7 @@ test.each([
   expect(report.verdict.passed).toBe(false);
   expect(leadOf(design).slice(0, title.length)).toBe(title);
   expect(leadOf(design)).not.toContain("Handles");
-  expect(verdictBanner({ design, report })).toMatchObject({ label: "No verdict" });
+  expect(answerBlocks({ design, report })[0]).toMatchObject({ label: "No verdict" });
   expect(analysisOf(clearUnread(design)).verdict.passed).toBe(true);
 });
 

@@ -8,9 +8,11 @@ import { costLineTitle, costOwnerName, formatCostLine } from "#src/analysis/metr
 import { formatInstancesNeeded, nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
 import { formatThroughput } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
+import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatLeadText, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatLikelyLines, formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { formatNodeUtilization } from "#src/analysis/metrics/text/utilization-text.ts";
@@ -32,6 +34,7 @@ import { capitalize, formatCount, inSentence, NO_VALUE } from "#src/core/util/fo
 import { type Blocks, table, titled } from "#src/io/report/document.ts";
 import { dataTable, metricCells } from "#src/io/report/tables/data-table.ts";
 import { journeyColumns, peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
+import { overloadTableRows } from "#src/io/report/tables/overload-table.ts";
 import { placementTable } from "#src/io/report/tables/placement-table.ts";
 import { shardTable } from "#src/io/report/tables/shard-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
@@ -89,8 +92,16 @@ export function formatDetails(
   found: readonly LeadFix[],
 ): readonly string[] {
   const { design } = state;
-  const { text, fixes, isFlowGuessed } = leadAnswer(state, report, found);
-  const lines = [formatTitle(design.name, report, isFlowGuessed), text, ...mentionProposals(design, "--proposal"), ""];
+  const { fixes, isFlowGuessed } = leadAnswer(state, report, found);
+  const lead = leadSentence(design, report);
+  const lines = [
+    formatTitle(design.name, report, isFlowGuessed),
+    formatLeadText(lead),
+    ...writeText(dataTable("Overloaded components", overloadTableRows(lead))),
+    ...answerCaveats(design, report),
+    ...mentionProposals(design, "--proposal"),
+    "",
+  ];
   if (fixes.length > 0) lines.push(fixesTitle(found), ...fixes.map((fix) => `  ${fix}`), "");
   if (!report.isUnsolved && report.verdict.coverage.reached > 0) lines.push(formatLoadLimit(design, report));
   const withoutScaling = describeLimitWithoutScaling(design, report);

@@ -8,7 +8,7 @@ import { leadAnswer } from "#src/api/lead-answer.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { openFiles } from "#src/io/open-file.ts";
-import { verdictBanner } from "#src/io/report/sections/verdict.ts";
+import { answerBlocks } from "#src/io/report/sections/verdict.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
@@ -26,7 +26,7 @@ const flowchart = "flowchart LR\nlb --> api";
 it("says next to the verdict that the flow is guessed, even at a public load balancer", () => {
   const state = solve(open("main.tf", fixture("called-balancer.tf")));
   expect(leadAnswer(state, state.report, []).isFlowGuessed).toBe(true);
-  expect(verdictBanner(state)).toMatchObject({ detail: expect.stringContaining("The flow is guessed") });
+  expect(answerBlocks(state)[0]).toMatchObject({ detail: expect.stringContaining("The flow is guessed") });
 });
 
 it.each([
@@ -89,7 +89,7 @@ it.each([
 ])("lists no managed service or schedule in %s as a single point of failure", (name, text) => {
   const context = contextOf(open(name, text));
   expect(context.report.journeys.some(({ isScheduled }) => isScheduled)).toBe(true);
-  expect(verdictBanner(context)).not.toHaveProperty("warning");
+  expect(answerBlocks(context)[0]).not.toHaveProperty("warning");
 });
 
 it("features the users' journey and a limit that instances can't fix, and takes no action for an hourly job", () => {
@@ -98,7 +98,7 @@ it("features the users' journey and a limit that instances can't fix, and takes 
   const { report } = contextOf(design);
   expect(journeyToFeature(report.journeys)).toBe("users-reads");
   expect(bottleneckOf(report)).toBe("dynamodb");
-  expect(JSON.stringify(verdictBanner({ design, report }))).not.toMatch(/gateway/i);
+  expect(JSON.stringify(answerBlocks({ design, report })[0])).not.toMatch(/gateway/i);
   const titles = topActions({ ...solve(design), report }, report).map(({ title }) => title);
   expect(titles.join()).not.toMatch(/hourly|billing|ledger|postgres|stripe/i);
 });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
-import { describeNodeLoad, formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { describeNodeLoad } from "#src/analysis/metrics/text/node-load-text.ts";
 import { describeShardQueries } from "#src/analysis/metrics/text/shard-queries.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";

@@ -8,7 +8,7 @@ import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { shortVerdict } from "#src/analysis/metrics/text/short-verdict.ts";
 import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { verdictBanner } from "#src/io/report/sections/verdict.ts";
+import { answerBlocks } from "#src/io/report/sections/verdict.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
@@ -18,7 +18,7 @@ function viewsOf(design: Design) {
   const report = reportAt(prepared.value, 1, { pathsOf: [], isBrief: true });
   return {
     report,
-    banner: verdictBanner({ design, report }),
+    banner: answerBlocks({ design, report })[0],
     tiles: headlineTiles(design, report, null),
     lead: leadSentence(design, report),
     hasOverloadedCard: loadsAt(prepared.value, 1).parts.some((node) => loadStateOf(node) === "over"),

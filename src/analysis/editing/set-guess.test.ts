@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
@@ -8,26 +7,25 @@ import { solve } from "#tests/support/solved-state.ts";
 import { finishEdit } from "./journeys/finish-edit.ts";
 import { setGuess } from "./set-guess.ts";
 
-const shop = `users 4k/s -> gateway -> cart service, order service
-cart service -> postgres
-order service -> stripe: on write`;
-
 test.each([
-  ["users 1k/s -> api -> orders db", /at an assumed 21,800\sreq\/s per instance\.$/],
-  ["users 300/s -> api -> orders db", /at an assumed [\d,]+\sreq\/s per instance\.$/],
-  ["users reads 1k/s -> api -> redis, postgres (capacityPerSecond: 900)", /assuming 80% hits in Redis\.$/],
-  [shop, /This assumes 200\swrites\/s to Order service\.$/],
-])("names the guess that decides %s, and confirming it keeps the limit", (text, ending) => {
+  ["a guessed machine", "users 1k/s -> api -> orders db"],
+  ["a machine that would be replaced", "users 300/s -> api -> orders db"],
+  ["several instances", "users 1k/s -> api x4"],
+  ["drawn shards", "users 1k/s -> api -> shard 1, shard 2"],
+  ["a database with replicas", "users 1k/s -> api -> postgres (2 replicas)"],
+  ["a vendor's estimated limit", "users 20/s -> api -> google maps"],
+])("the answer shows the capacity that was typed for %s", (_, text) => {
   const { design, report } = solve(sketchFrom(text));
-  const { detail, guess } = leadSentence(design, report);
-  expect(detail).toMatch(ending);
-  const edited = required(valueOrNull(setGuess(design, required(guess, "guess"))), "design");
-  const after = solve(finishEdit(design, edited));
-  expect(Number(maxThroughputOf(after.report)) / Number(maxThroughputOf(report))).toBeCloseTo(1, 1);
-  expect(leadSentence(after.design, after.report).guess?.name).not.toBe(guess?.name);
+  const { row, perSecond } = required(leadSentence(design, report).capacity, "capacity");
+  const args = { members: row.members, guess: required(row.guess, "guess"), ratio: 0.8 };
+  const after = solve(finishEdit(design, required(valueOrNull(setGuess(design, args)), "design")));
+  const { capacity } = leadSentence(after.design, after.report);
+  expect(capacity?.row).toMatchObject({ members: row.members, guess: null, isAssumed: false });
+  // The answer shows three digits.
+  expect(Number(capacity?.perSecond) / perSecond).toBeCloseTo(0.8, 2);
 });
 
-test("names no guess if all of the traffic reaches a capacity that the user set", () => {
+test("offers no field for a capacity that the user set", () => {
   const { design, report } = solve(sketchFrom("users 1k/s -> api -> postgres (capacityPerSecond: 900)"));
-  expect(leadSentence(design, report).guess).toBeNull();
+  expect(leadSentence(design, report).capacity).toMatchObject({ text: "900", row: { guess: null } });
 });

@@ -1,5 +1,5 @@
 import type { JSX } from "react";
-import { describeNodeLoad } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { describeNodeLoad } from "#src/analysis/metrics/text/node-load-text.ts";
 import { describeShardQueries } from "#src/analysis/metrics/text/shard-queries.ts";
 import { describeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";

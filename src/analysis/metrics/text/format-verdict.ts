@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
+import { isThrottled } from "#src/core/results/loads-report.ts";
 import type {
   Coverage,
   FailingTimeout,
@@ -14,7 +14,7 @@ import type {
   Verdict,
 } from "#src/core/results/verdict-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatAvailability,
@@ -30,7 +30,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
-import { equallyLoaded, limitSubject, subjectOfAll } from "../equal-components.ts";
+import { limitSubject } from "../equal-components.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -115,11 +115,6 @@ export function missedSlos({ slos }: Verdict): readonly SloResult[] {
   return sortWorstFirst(slos.filter((slo) => !slo.met && isEvaluated(slo)));
 }
 
-/** Returns the ID of the overloaded dependency that a consumer waits for. */
-function limitOfConsumer(node: NodeHeadline | undefined): string | undefined {
-  return node?.backlog && node.backlog.growthPerSecond > 0 ? (node.blockedBy ?? node.backlog.limitedBy) : undefined;
-}
-
 /** Returns the missed SLO that matters more than the overloads, because they cause no miss and depend on defaults. */
 export function sloBeforeOverloads(design: Design, report: HeadlineReport): SloResult | undefined {
   const { verdict } = report;
@@ -129,7 +124,7 @@ export function sloBeforeOverloads(design: Design, report: HeadlineReport): SloR
 }
 
 /** Returns the IDs of the journeys that miss an SLO because of an overload. */
-export function journeysMissingSlos({ slos }: Verdict, overload: Overload): readonly string[] {
+function journeysMissingSlos({ slos }: Verdict, overload: Overload): readonly string[] {
   const missed = slos.filter((slo) => isMissedBecauseOf(overload, slo));
   return overload.journeys.filter((id) => missed.some((slo) => slo.type !== "budget" && slo.journey === id));
 }
@@ -181,64 +176,20 @@ export function describePartialCoverage(design: Design, { coverage }: Verdict): 
 
 const limitNames = { quota: "quota", estimate: "estimated limit", configured: "rate limit" } as const;
 
-export function formatExceededLimit(
-  design: Design,
-  { id, rateLimit, demandPerSecond, limitBasis = "quota", resources = [] }: NodeHeadline,
-  subject = nodeName(design, id),
-): string {
+/** Returns the words that precede a rate limit: "its quota is", or "its quota of 32,000 records/s allows". */
+export function introduceRateLimit({ limitBasis = "quota", resources = [] }: NodeHeadline): string {
   const quota = maxBy(resources, ({ utilization }) => utilization);
-  const limit =
-    quota?.resource === "quota" && quota.unit !== "req/s"
-      ? `of ${formatNumber(quota.available)} ${quota.unit} allows`
-      : "is";
-  return `${subject} gets ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} ${limit} ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+  const hasOwnUnit = quota?.resource === "quota" && quota.unit !== "req/s";
+  return `its ${limitNames[limitBasis]} ${hasOwnUnit ? `of ${formatNumber(quota.available)} ${quota.unit} allows` : "is"}`;
+}
+
+export function formatExceededLimit(design: Design, node: NodeHeadline): string {
+  const limit = `${introduceRateLimit(node)} ${formatRateOf(node.rateLimit?.ratePerSecond ?? null)}`;
+  return `${nodeName(design, node.id)} gets ${formatRateOf(node.demandPerSecond)}, and ${limit}`;
 }
 
 export function mostThrottledOf({ nodes }: HeadlineReport): NodeHeadline | undefined {
   return maxBy(nodes.filter(isThrottled), (node) => node.demandUtilization);
-}
-
-/** Returns a sentence about the most throttled component, or null if there is none. */
-export function describeThrottling(design: Design, report: HeadlineReport): string | null {
-  const node = mostThrottledOf(report);
-  return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
-}
-
-/** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */
-export function describeUnprocessed(design: Design, { verdict, nodes }: HeadlineReport): string | null {
-  const { messages = [] } = verdict;
-  const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
-  if (worst === undefined) return null;
-  const equals = equallyLoaded(design, { nodes }, worst.node);
-  const alike = messages.filter(({ node, outcome }) => outcome === worst.outcome && equals.includes(node));
-  const { name } = subjectOfAll(design, unique(alike.map(({ node }) => node)));
-  const rate = formatRateOf(
-    sumBy(alike, ({ perSecond }) => perSecond),
-    "messages",
-  );
-  const consumer = itemById(nodes, worst.node);
-  const cause = limitOfConsumer(consumer);
-  const reason = cause === undefined ? "" : `, because ${limitSubject(design, { nodes }, cause).name} can't keep up`;
-  if (worst.outcome !== "backlog") return `${rate} for ${name} are ${worst.outcome}${reason}.`;
-  const received = consumer?.backlog?.receivedPerSecond;
-  const sentences = [
-    `The backlog for ${name} grows by ${rate}${reason}.`,
-    isStarved(consumer, itemById(nodes, cause)) &&
-      `${nodeName(design, worst.node)} waits so long for each call that it almost stops.`,
-    received !== undefined &&
-      `Only ${formatRateOf(alike.length * received, "messages")} get past an overload upstream.`,
-  ];
-  return joinNonEmpty(sentences, " ");
-}
-
-/** A consumer has almost stopped if at least this fraction of its messages stays in the backlog. */
-const starvedFraction = 0.99;
-
-/** Other callers keep adding to a dependency's queue, but a consumer's few threads can't, so it loses its turn. */
-function isStarved(consumer: NodeHeadline | undefined, cause: NodeHeadline | undefined): boolean {
-  if (!consumer?.backlog || cause === undefined || !isOverloaded(cause) || cause.limitBasis !== undefined) return false;
-  const { growthPerSecond, receivedPerSecond = consumer.demandPerSecond } = consumer.backlog;
-  return consumer.blockedBy === cause.id && growthPerSecond >= starvedFraction * receivedPerSecond;
 }
 
 export const failureLabels = {

@@ -47,6 +47,13 @@ export function describeOutcome(outcome: JourneyOutcome | null, requests = "requ
   return slow === undefined ? `${subject(failed)} fail` : `${subject(failed)} fail and ${slow} are slow`;
 }
 
+/** Shortens `describeOutcome` to its first share: "20% of requests fail". */
+export function describeWorstShare(outcome: JourneyOutcome): string {
+  const { okPerSecond, slowPerSecond, failedPerSecond } = outcome;
+  const onlyFailures = { ...outcome, okPerSecond: okPerSecond + slowPerSecond, slowPerSecond: 0 };
+  return describeOutcome(failedPerSecond > 0 ? onlyFailures : outcome);
+}
+
 /** Formats an outcome for a table cell: "20% fail, 80% slow", "OK", or "Not checked". */
 export function formatOutcome(outcome: JourneyOutcome | null): string {
   return listShares(outcome).join(", ");

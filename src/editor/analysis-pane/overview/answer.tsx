@@ -2,13 +2,9 @@ import { type ReactElement, useRef, useState } from "react";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { clearUnread } from "#src/analysis/editing/journeys/clear-unread.ts";
-import { confirmFlow } from "#src/analysis/editing/journeys/confirm-flow.ts";
-import { formatGuess } from "#src/analysis/metrics/deciding-guess.ts";
-import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
 import { isLimitPending } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { type LeadSentence, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
-import type { Design } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -23,18 +19,12 @@ import {
   useSessionCommands,
 } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { PaneLink } from "../pane-text.tsx";
 import styles from "./answer.module.css";
-import { GuessField } from "./guess-field.tsx";
+import { CapacityValue } from "./capacity-value.tsx";
+import { OverloadTable } from "./overload-table.tsx";
 
-const plain = (title: string, detail = ""): LeadSentence => ({
-  tone: "plain",
-  title,
-  detail,
-  guess: null,
-  caveat: null,
-  node: null,
-});
+const plain = (title: string, detail = ""): LeadSentence => ({ tone: "plain", title, detail, node: null });
 
 const scenario = plain("Simulating a scenario.", "The metrics follow the playhead. Your design is unchanged.");
 
@@ -43,41 +33,41 @@ export function Answer(): ReactElement {
   // A simulated failure or fix would contradict the analysis.
   const isScenario = useShownRun(({ effects, config }) => effects.length > 0 || config.fixedDesign !== undefined);
   const sentence = useLeadSentence();
-  const { tone, title, detail, guess, caveat, node } = isScenario ? scenario : sentence;
+  const { tone, notice, title, detail, capacity, rows, node } = isScenario ? scenario : sentence;
   const session = useSessionCommands();
-  const [design, headline, isReadOnly] = [useDesign(), useHeadline(), useIsReadOnly()];
+  const design = useDesign();
+  const isReadOnly = useIsReadOnly();
   const { sources = [], rates = [] } = findUnread(design) ?? {};
   const canDismiss = !isScenario && !isReadOnly && sources.length + rates.length > 0;
-  const canConfirm = !isScenario && !isReadOnly && !canDismiss && headline && guessedFlowOf(design, headline).caveat;
   const hidden = useSession(({ diagram }) => node && diagram.shown?.hidden.has(node) && diagram.nodes.get(node));
   const heading = useRef<HTMLHeadingElement>(null);
   const focusHeading = (): void => heading.current?.focus();
-  function accept(label: string, change: (design: Design) => Design): void {
+  function ignoreUnread(): void {
     // The focused button is about to be removed.
     focusHeading();
-    session.runOrNotify(label, (each) => succeed(change(each)), null);
+    session.runOrNotify("Ignore unread input", (each) => succeed(clearUnread(each)), null);
   }
   return (
     <>
       <section className={styles["answer"]} aria-label="Answer" aria-live="polite" data-tone={tone}>
+        {notice && <p className={styles["notice"]}>{isolateRtl(notice)} </p>}
         <h3 ref={heading} tabIndex={-1}>
           {isolateRtl(title)}
         </h3>{" "}
-        {guess === null || isReadOnly ? (
-          <p>{isolateRtl(detail)}</p>
-        ) : (
+        {rows === undefined ? (
           <p>
-            {isolateRtl(detail.slice(0, detail.lastIndexOf(formatGuess(guess))))}
-            <GuessField key={guess.name} guess={guess} onDone={focusHeading} />
+            {isolateRtl(detail)}
+            {capacity && (
+              <>
+                {" "}
+                <CapacityValue capacity={capacity} onDone={focusHeading} />.
+              </>
+            )}
           </p>
+        ) : (
+          <OverloadTable rows={rows} onCapacitySet={focusHeading} />
         )}{" "}
-        {caveat && <PaneNote>{isolateRtl(caveat)}</PaneNote>}
-        {canDismiss && (
-          <PaneLink onClick={() => accept("Ignore unread input", clearUnread)}>Ignore unread input</PaneLink>
-        )}
-        {canConfirm && (
-          <PaneLink onClick={() => accept("Confirm flow", confirmFlow)}>Confirm the flow as shown</PaneLink>
-        )}
+        {canDismiss && <PaneLink onClick={ignoreUnread}>Ignore unread input</PaneLink>}
         {hidden && (
           <PaneLink onClick={() => session.select([hidden.id], [])}>
             Show {recordName(hidden)} in {mainViewName}
@@ -98,13 +88,13 @@ function useLeadSentence(): LeadSentence {
   const design = useDesign();
   const headline = useHeadline();
   const reason = useSession(describeMissingReport);
-  const [lastLimit, setLastLimit] = useState<Pick<LeadSentence, "detail" | "guess"> | null>(null);
+  const [lastLimit, setLastLimit] = useState<LeadSentence | null>(null);
   if (headline === null) return { ...plain(`${reason}.`), ...describeUnread(design) };
   const sentence = leadSentence(design, headline);
   // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
   const isHealthy = sentence.tone === "plain" && hasTraffic(design);
-  if (isHealthy && isLimitPending(headline)) return { ...sentence, ...lastLimit };
-  const limit = isHealthy ? { detail: sentence.detail, guess: sentence.guess } : null;
-  if (limit?.detail !== lastLimit?.detail) setLastLimit(limit);
+  if (isHealthy && isLimitPending(headline)) return lastLimit ? { ...lastLimit, title: sentence.title } : sentence;
+  const limit = isHealthy ? sentence : null;
+  if (limit?.detail !== lastLimit?.detail || limit?.capacity?.text !== lastLimit?.capacity?.text) setLastLimit(limit);
   return sentence;
 }

@@ -18,7 +18,7 @@ import { fontSizes, textArea } from "../page-layout.ts";
 import type { ReportContext } from "../report-context.ts";
 import { buildPageDiagram } from "../report-diagram.ts";
 import { sloSection } from "./slos.ts";
-import { verdictBanner } from "./verdict.ts";
+import { answerBlocks, caveatsOf } from "./verdict.ts";
 
 /** In points. It allows for the error of `estimateHeight`. */
 const usableHeight = textArea.height - 10;
@@ -44,10 +44,14 @@ export function firstPage(context: ReportContext): FirstPage {
 function layOutPage(context: ReportContext, journeys: Blocks): FirstPage {
   const above = [
     ...titleBlocks(context),
-    verdictBanner(context),
-    ...trafficWarningBlocks(context),
+    ...answerBlocks(context),
     tiles(context),
-    ...caption(describeLoadInRange(context.report, context.likely ?? null), context.likely?.note ?? ""),
+    ...trafficWarningBlocks(context),
+    ...caption(
+      ...caveatsOf(context),
+      describeLoadInRange(context.report, context.likely ?? null),
+      context.likely?.note ?? "",
+    ),
   ];
   const actions = actionSection(context);
   const hasJourneys = estimateHeight([...above, ...journeys, ...actions]) <= usableHeight;

@@ -1,13 +1,14 @@
 import { isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
 import { describeGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import {
   formatJourneyAvailability,
   formatSloValues,
   sloMetric,
   verdictStatus,
 } from "#src/analysis/metrics/text/format-verdict.ts";
-import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLead, formatLeadText, leadRowCount, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
@@ -15,15 +16,16 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { digitsAgainst } from "#src/core/util/precision.ts";
-import type { Block } from "../document.ts";
+import { type Block, type Blocks, caption } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import { fontSizes } from "../page-layout.ts";
 import type { ReportContext } from "../report-context.ts";
+import { dataTable } from "../tables/data-table.ts";
+import { overloadTableRows } from "../tables/overload-table.ts";
 
 /** One row of the SLO table. */
 export interface SloRow {
@@ -76,18 +78,32 @@ function formatErrorBudget(slo: SloResult): string {
   return `${percent} (${formatDurationMs(usedMs, { digits })} of ${formatDurationMs(allowedMs, { digits })} per year)`;
 }
 
-/** Returns the lead sentence, with a warning if it depends on guessed routes. */
+/** Returns the answer and its caveats as one paragraph, for an output that has no other place for them. */
 export function verdictOf({ design, report }: Pick<ReportContext, "design" | "report">): string {
-  return joinNonEmpty([formatLead(design, report), describeGuessedRoutes(design, report)], " ");
+  return [formatLead(design, report), ...caveatsOf({ design, report })].join(" ");
+}
+
+export function caveatsOf({ design, report }: Pick<ReportContext, "design" | "report">): readonly string[] {
+  return [...answerCaveats(design, report), describeGuessedRoutes(design, report)].filter((caveat) => caveat !== "");
+}
+
+/** Builds the answer: the verdict, and a table if several components are overloaded. */
+export function answerBlocks(context: Pick<ReportContext, "design" | "report" | "likely">): Blocks {
+  const lead = leadSentence(context.design, context.report);
+  const rows = overloadTableRows(lead);
+  const rest = rows.length - leadRowCount;
+  return [
+    verdictBanner(context, formatLeadText(lead)),
+    ...dataTable("Overloaded components", rows.slice(0, leadRowCount)),
+    ...caption(rest > 0 ? `And ${rest} more.` : ""),
+  ];
 }
 
 /** Builds the banner that says whether the design passes, and what fails first as its load grows. */
-export function verdictBanner(context: Pick<ReportContext, "design" | "report" | "likely">): Block {
+function verdictBanner(context: Pick<ReportContext, "design" | "report" | "likely">, text: string): Block {
   const { design, report, likely = null } = context;
-  const { title, detail, caveat } = leadSentence(design, report);
-  const text = `${title} ${detail}`;
   if (peakRateOf(report) === 0 || report.isUnsolved === true)
-    return { type: "verdict", tone: "info", label: "No verdict", text, detail: caveat ?? "" };
+    return { type: "verdict", tone: "info", label: "No verdict", text, detail: "" };
   const tone = verdictStatus(design, report);
   const atRisk = tone === "met" ? report.verdict.slos.filter((slo) => sloOutlook(slo, likely) === "at risk").length : 0;
   const doubt = atRisk === 0 ? "" : `The likely ranges put ${formatQuantity(atRisk, "SLO")} at risk.`;
@@ -97,7 +113,7 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report" |
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
     text,
-    detail: joinNonEmpty([caveat, doubt, describeGuessedRoutes(design, report)], " "),
+    detail: doubt,
     ...singlePointWarning(context),
   };
 }

@@ -1,29 +1,39 @@
 import { type KeyboardEvent, type ReactElement, useId, useState } from "react";
-import { type DecidingGuess, formatGuessValue } from "#src/analysis/metrics/deciding-guess.ts";
+import type { CapacityGuess } from "#src/analysis/metrics/capacity-guess.ts";
+import { formatCapacity, type ShownCapacity } from "#src/analysis/metrics/text/limit-text.ts";
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
-import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { isEnterOrEscape } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./answer.module.css";
 
-interface GuessFieldProps {
-  readonly guess: DecidingGuess;
+interface CapacityProps {
+  readonly capacity: ShownCapacity;
   /** Moves the focus, because a value removes this field. */
   readonly onDone: () => void;
 }
 
-/** Ends the answer's sentence with its guess. Enter sets the number, and so does leaving the field after a change. */
-export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
-  const { target, name, unit, suffix } = guess;
-  const isCapacity = target.type === "setting" && target.key === "capacityPerSecond";
-  const basis = isCapacity ? "A guess for the current mix of reads and writes" : "A guess";
+/** Shows a capacity in the answer, as a field if it's a guess that the user can replace. */
+export function CapacityValue({ capacity, onDone }: CapacityProps): ReactElement {
+  const isReadOnly = useIsReadOnly();
+  const { guess, members } = capacity.row;
+  if (guess === null || isReadOnly) return <>{formatCapacity(capacity)}</>;
+  return <GuessField key={members.join()} capacity={capacity} guess={guess} onDone={onDone} />;
+}
+
+/** Enter sets the number, and so does leaving the field after a change. */
+function GuessField({ capacity, guess, onDone }: CapacityProps & { readonly guess: CapacityGuess }): ReactElement {
+  const { row, perSecond } = capacity;
+  const name = `capacity of ${row.subject.name}`;
+  const basis = guess.key === "capacityPerSecond" ? "A guess for the current mix of reads and writes" : "A guess";
   const session = useSessionCommands();
   const errorId = useId();
   const [typed, setTyped] = useState<string | null>(null);
   const [error, setError] = useState<string | null>(null);
-  const editable = formatFieldAmount(guess.value);
-  const text = typed ?? formatGuessValue(guess);
+  const rounded = roundToDigits(perSecond, 3);
+  const editable = formatFieldAmount(rounded);
+  const text = typed ?? capacity.text;
 
   function reset(): void {
     setTyped(null);
@@ -32,8 +42,7 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
 
   /** Returns false if the text is invalid. */
   function submit(): boolean {
-    const field = { unit, min: 0, value: guess.value, ...(unit === "%" && { max: 100 }) };
-    const parsed = parseAmount(typed ?? editable, field);
+    const parsed = parseAmount(typed ?? editable, { unit: "req/s", min: 0, value: rounded });
     if (parsed.kind === "value") void save(parsed.value);
     else
       setError(parsed.kind === "problem" ? parsed.message : "That number is ambiguous. Enter it without separators.");
@@ -44,7 +53,11 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
     // The command needs the compiler, which the editor doesn't load at startup.
     const loaded = await import("#src/analysis/editing/set-guess.ts").catch(() => null);
     if (loaded === null) return setError("Couldn't load this edit. Check your connection, and try again.");
-    const problem = session.run(`Set ${name}`, loaded.setGuess, { ...guess, value });
+    const problem = session.run(`Set ${name}`, loaded.setGuess, {
+      members: row.members,
+      guess,
+      ratio: value / perSecond,
+    });
     if (problem === null) reset();
     else setError(problem);
   }
@@ -64,7 +77,7 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
     <>
       <input
         className={styles["guess"]}
-        style={{ width: `${Math.min(text.length, 12) + 3}ch` }}
+        style={{ width: `${Math.min(text.length, 12) + 2}ch` }}
         aria-label={`Assumed ${name}`}
         aria-invalid={error !== null}
         aria-describedby={error === null ? undefined : errorId}
@@ -92,7 +105,6 @@ export function GuessField({ guess, onDone }: GuessFieldProps): ReactElement {
         }}
         onKeyDown={onKeyDown}
       />
-      {isolateRtl(suffix)}.
       {error !== null && (
         <span id={errorId} className={styles["error"]}>
           {error}

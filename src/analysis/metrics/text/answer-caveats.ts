@@ -1,0 +1,42 @@
+import { formatOmissions } from "#src/analysis/compile/results/omissions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { equallyLoaded, limitSubject, subjectOfAll } from "../equal-components.ts";
+import { guessedFlowOf } from "../guessed-flow.ts";
+import { formatExceededLimit, formatTimeout, mostThrottledOf } from "./format-verdict.ts";
+
+/** Returns what qualifies the answer, one sentence each. Views list these after the answer and its metrics. */
+export function answerCaveats(design: Design, report: HeadlineReport): readonly string[] {
+  const timeout = report.verdict.overloadTimeout;
+  // Without an overload, the answer itself is about the throttled component.
+  const throttled = report.verdict.passed ? undefined : mostThrottledOf(report);
+  const caveats = [
+    guessedFlowOf(design, report).caveat,
+    timeout && `${formatTimeout(design, timeout)}, so even requests within capacity fail.`,
+    describeUnprocessed(design, report),
+    throttled && `${formatExceededLimit(design, throttled)}.`,
+    report.omitted && formatOmissions(design, report.omitted),
+  ];
+  return caveats.flatMap((caveat) => caveat || []);
+}
+
+/** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */
+function describeUnprocessed(design: Design, { verdict, nodes }: HeadlineReport): string | null {
+  const { messages = [] } = verdict;
+  const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
+  if (worst === undefined) return null;
+  const equals = equallyLoaded(design, { nodes }, worst.node);
+  const alike = messages.filter(({ node, outcome }) => outcome === worst.outcome && equals.includes(node));
+  const { name } = subjectOfAll(design, unique(alike.map(({ node }) => node)));
+  const total = sumBy(alike, ({ perSecond }) => perSecond);
+  const rate = formatRateOf(total, "messages");
+  const { backlog, blockedBy } = itemById(nodes, worst.node) ?? {};
+  const cause = backlog && backlog.growthPerSecond > 0 ? (blockedBy ?? backlog.limitedBy) : undefined;
+  const reason = cause === undefined ? "" : `, because ${limitSubject(design, { nodes }, cause).name} can't keep up`;
+  return worst.outcome === "backlog"
+    ? `The backlog for ${name} grows by ${rate}${reason}.`
+    : `${rate} for ${name} are ${worst.outcome}${reason}.`;
+}

@@ -1,0 +1,89 @@
+import type { Subject } from "#src/core/component-api/rules/rule-facts.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { formatRate } from "#src/core/util/format.ts";
+import { startSentence } from "../equal-components.ts";
+import type { LimitRow } from "../limit-row.ts";
+import { introduceRateLimit } from "./format-verdict.ts";
+import { formatLimitingResource } from "./utilization-text.ts";
+
+/** A capacity as the answer shows it, for one member or for a whole set. */
+export interface ShownCapacity {
+  readonly row: LimitRow;
+  readonly perSecond: number;
+  readonly text: string;
+}
+
+/** A row of the table of overloads. A set's rates are its totals. */
+export interface OverloadRow {
+  readonly members: readonly string[];
+  readonly subject: Subject;
+  readonly demand: string;
+  /** Null if the component falls behind below its capacity, as in a retry storm. */
+  readonly capacity: ShownCapacity | null;
+}
+
+/** A capacity and a period follow `detail`, so that the editor can make that number a field. */
+interface LoadSentence {
+  readonly detail: string;
+  readonly capacity?: ShownCapacity;
+}
+
+export function overloadRow(row: LimitRow): OverloadRow {
+  const { members, subject, demandPerSecond } = row;
+  const capacity = isWithinCapacity(row) ? null : showCapacity(row, members.length);
+  return { members, subject, demand: formatRate(members.length * demandPerSecond), capacity };
+}
+
+/** Example: "Each gets 1,000/s and handles", and then 5,600. */
+export function describeLoad(design: Design, row: LimitRow, subject = pronounOf(row)): LoadSentence {
+  const gets = `${subject} gets ${formatRate(row.demandPerSecond)}`;
+  const capacity = showCapacity(row, 1);
+  return capacity === null ? { detail: `${gets}.` } : { detail: gets + introduceCapacity(design, row), capacity };
+}
+
+/** Names an overloaded component, with the cause if its numbers alone would suggest that it keeps up. */
+export function describeOverload(design: Design, row: LimitRow): LoadSentence {
+  const start = `${startSentence(row.subject, "is", "are")} overloaded`;
+  if (!isWithinCapacity(row)) return describeLoad(design, row, `${start}: ${pronounOf(row).toLowerCase()}`);
+  const cause = row.metrics.limitBasis
+    ? "bursts and retries exceed the limit"
+    : "requests queue faster than they complete";
+  return { detail: `${start} at ${formatRate(row.members.length * row.demandPerSecond)}, because ${cause}.` };
+}
+
+/** For text that can't mark a guess as a field. */
+export function formatCapacity(capacity: ShownCapacity | null): string {
+  if (capacity === null) return "Falls behind";
+  const { row, text } = capacity;
+  // The name of an estimated limit already says so.
+  return row.isAssumed && row.metrics.limitBasis !== "estimate" ? `${text} (assumed)` : text;
+}
+
+/** Example: "Cache, 100,000/s against a capacity of 80,000". */
+export function formatOverloadRow({ subject, demand, capacity }: OverloadRow): string {
+  return `${subject.name}, ${demand}${capacity === null ? "" : ` against a capacity of ${formatCapacity(capacity)}`}`;
+}
+
+function pronounOf({ members }: LimitRow): string {
+  return members.length === 1 ? "It" : "Each";
+}
+
+/** Allows for a load within rounding error of the capacity. */
+function isWithinCapacity({ demandPerSecond, capacityPerSecond }: LimitRow): boolean {
+  return capacityPerSecond === null || demandPerSecond < 0.999 * capacityPerSecond;
+}
+
+function introduceCapacity(design: Design, { metrics, connection, isScaled }: LimitRow): string {
+  if (isScaled) return " and can scale to";
+  if (connection !== undefined) return ` and runs out of ${formatLimitingResource(design, connection)} at`;
+  return metrics.limitBasis === undefined ? " and handles" : `, and ${introduceRateLimit(metrics)}`;
+}
+
+/** The capacity has the digits of the demand, so that their ratio is the utilization. It doesn't repeat "/s". */
+function showCapacity(row: LimitRow, count: number): ShownCapacity | null {
+  if (row.capacityPerSecond === null) return null;
+  const perSecond = count * row.capacityPerSecond;
+  const isPerSecond = Math.min(row.demandPerSecond, row.capacityPerSecond) >= 1;
+  const text = formatRate(perSecond);
+  return { row, perSecond, text: isPerSecond ? text.replace(/\/s$/, "") : text };
+}
