@@ -145,7 +145,7 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
       title:
         degradedMs === null
           ? `A slow instance of ${mainTarget.to.name} still receives its full traffic`
-          : `One slow instance of ${mainTarget.to.name} makes ${journey.name} miss its SLO`,
+          : `One slow instance of ${mainTarget.to.name} makes ${journey.name} miss ${journey.isPlural ? "their" : "its"} SLO`,
       nodes: [mainTarget.to],
       // Almost any design has this risk, because round robin is the default.
       ...((node.definition.guessed || (!node.isSet("policy") && degradedMs !== null)) && { harm: "hygiene" }),

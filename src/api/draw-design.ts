@@ -4,7 +4,7 @@ import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { definedFields, findById, runToEnd } from "#src/core/util/collections.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
@@ -20,11 +20,11 @@ import { originOf } from "./select-proposal.ts";
 import { solvedStateOf } from "./solved-state.ts";
 import type { DrawOptions } from "./types.ts";
 
-function focusedJourney({ journeys, shown }: Design, report: RoutingReport): Required<RenderOptions>["journey"] {
-  const journey = journeys.get(shown?.view.journey ?? "");
+function focusedJourney(design: Design, report: RoutingReport): Required<RenderOptions>["journey"] {
+  const journey = design.journeys.get(design.shown?.view.journey ?? "");
   const flow = findById(report.journeys, journey?.id)?.flow;
   if (!journey || !flow) return null;
-  return { name: recordName(journey), isWrite: journey.operation === "write", path: journeySteps(flow) };
+  return { name: journeyLabel(design, journey.id), isWrite: journey.operation === "write", path: journeySteps(flow) };
 }
 
 /** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */

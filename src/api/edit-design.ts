@@ -26,7 +26,7 @@ import { errorWarning, type ParseWarning } from "#src/io/text-syntax/parsed-text
 import { addProposalBlocks, openForEditing } from "#src/io/text-syntax/proposals/apply-block.ts";
 import { findProposalBlocks, withoutProposalBlocks } from "#src/io/text-syntax/proposals/find-blocks.ts";
 import { DesignError, throwInvalidValue } from "./design-error.ts";
-import { findByName, findSimilarNames, namedItems } from "./find-by-name.ts";
+import { findByName, findSimilarNames, namedItems, namedJourneys } from "./find-by-name.ts";
 import { solvedStateOf } from "./solved-state.ts";
 import type { EditOptions } from "./types.ts";
 
@@ -131,7 +131,7 @@ function applyRemovals(original: Design, texts: readonly string[]): Design {
     key: `connection:${edge.id}`,
     name: nodeNames(original, [edge.source, edge.target]).join(" -> "),
   }));
-  const all = [...nodes, ...namedItems(original.journeys, "journey"), ...namedItems(original.annotations, "note")];
+  const all = [...nodes, ...namedJourneys(original), ...namedItems(original.annotations, "note")];
   let design = original;
   for (const text of texts) {
     const ends = original.edges.has(text) ? [] : String(text).split(/->|~>|=>|\.\.>|→/);

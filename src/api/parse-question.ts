@@ -4,14 +4,14 @@ import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import { listOutages } from "#src/analysis/what-if/outage.ts";
 import { questionOf, savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import { DesignError, throwInvalidValue } from "./design-error.ts";
-import { findByName } from "./find-by-name.ts";
+import { findByName, namedJourneys } from "./find-by-name.ts";
 import { defaultDuration, numberRules } from "./options.ts";
 import type { WhatIfOptions } from "./types.ts";
 
@@ -46,7 +46,7 @@ export function parseQuestion(state: SolvedState, options: WhatIfOptions): WhatI
     return { type: "swap", target: findByName("swap", name, nodes, "a component").id, to };
   }
   const forMs = parseDuration(options.for ?? defaultDuration);
-  const journeys = [...design.journeys.keys()].map((id) => ({ id, name: journeyName(design, id) }));
+  const journeys = namedJourneys(design).map(({ key: _, ...journey }) => journey);
   const only = options.journey !== undefined && {
     journey: findByName("journey", options.journey, journeys, "a journey").id,
   };

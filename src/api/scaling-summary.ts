@@ -11,7 +11,7 @@ import type {
 import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -106,7 +106,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
       ...formatFact("Cost", text.cost, index === firstOverBudget ? text.overBudget : null),
       ...formatFact(
         "p99 latency",
-        text.p99 && `${text.p99} for the slowest journey (${journeyName(step.design, step.slowestJourney ?? "")})`,
+        text.p99 && `${text.p99} for the slowest journey (${journeyLabel(step.design, step.slowestJourney ?? "")})`,
       ),
       ...formatOnce("Trade-off", text.tradeOffs),
       ...formatOnce("Assumptions", text.assumptions),

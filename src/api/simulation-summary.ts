@@ -6,7 +6,7 @@ import { describeTotals } from "#src/analysis/metrics/simulation/describe-totals
 import type { DesignRunReport } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import type { ComparisonRow, SimulationComparison } from "#src/analysis/metrics/simulation/simulation-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { keyBy, unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -55,7 +55,7 @@ export function formatSimulationSummary(design: Design, run: DesignRunReport): s
       ["Journey", "Error cause", "Error rate"],
       report.journeys.flatMap(({ id, errorRateByCause }) =>
         Object.entries(errorRateByCause).map(([cause, ratio]) => [
-          journeyName(design, id),
+          journeyLabel(design, id),
           cause,
           formatPercent(ratio),
         ]),
@@ -98,7 +98,7 @@ function measurementsOf(design: Design, { journeys, nodes }: SimulationReport): 
   return [
     ...journeys.flatMap((journey) => {
       const { id, intervals, latencyMs } = journey;
-      const name = journeyName(design, id);
+      const name = journeyLabel(design, id);
       const row = (stat: MetricNameOf<"journey"> | "errorRate", measured: Measured): Measurement => ({
         name,
         metric:

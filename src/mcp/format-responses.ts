@@ -42,7 +42,7 @@ import { searchComponents } from "#src/core/component-api/component-search.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
@@ -150,7 +150,7 @@ export function formatAnalysisResponse(
         `p99 ${formatMetric(journeyMetrics.p99, journey, report)}`,
       ];
       const method = all[index - 1]?.exactness.model === model ? "same model" : model;
-      return `${journeyName(design, journey.id)}: ${joinNonEmpty(facts, ", ")} (${solutionLabels[kind]}: ${method})`;
+      return `${journeyLabel(design, journey.id)}: ${joinNonEmpty(facts, ", ")} (${solutionLabels[kind]}: ${method})`;
     }),
     ...describeRefinement(design, report),
     ...formatTrafficWarnings(design),

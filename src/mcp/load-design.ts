@@ -3,7 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
 import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
-import { findByName, namedItems } from "#src/api/find-by-name.ts";
+import { findByName, namedItems, namedJourneys } from "#src/api/find-by-name.ts";
 import { toOpenOptions } from "#src/api/options.ts";
 import { recordReadWarnings } from "#src/api/read-warnings.ts";
 import type { ImportOptions } from "#src/api/types.ts";
@@ -118,11 +118,13 @@ function summarize(opened: OpenedDesign, messages: readonly string[]): LoadedDes
 }
 
 /** Replaces names with IDs in the arguments for which the library takes only an ID. */
-export function withIds<Args extends object>({ nodes, journeys, scenarios }: Design, args: Args): Args {
-  const tables = { component: nodes, adjust: nodes, journey: journeys, scenario: scenarios };
-  const ids = Object.entries(tables).flatMap(([key, table]) => {
+export function withIds<Args extends object>(design: Design, args: Args): Args {
+  const components = namedItems(design.nodes, "component");
+  const scenarios = namedItems(design.scenarios, "scenario");
+  const tables = { component: components, adjust: components, journey: namedJourneys(design), scenario: scenarios };
+  const ids = Object.entries(tables).flatMap(([key, items]) => {
     const noun = key === "adjust" ? "component" : key;
-    return key in args ? [[key, findByName(key, Reflect.get(args, key), namedItems(table, noun), `a ${noun}`).id]] : [];
+    return key in args ? [[key, findByName(key, Reflect.get(args, key), items, `a ${noun}`).id]] : [];
   });
   return { ...args, ...Object.fromEntries(ids) };
 }

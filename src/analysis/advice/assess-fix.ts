@@ -11,7 +11,7 @@ import { outageOf } from "#src/analysis/risks/risk-failure.ts";
 import { insufficientRedundancyRuleId } from "#src/analysis/risks/rule-ids.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
@@ -134,7 +134,7 @@ function slowdown(design: Design, { before, after }: ReportChange): string | nul
     const succeedsMore = onTimeRatioOf(next) > onTimeRatioOf(old) + toleratedErrorRate;
     if (meetsSlos || succeedsMore || to <= Math.max(from * toleratedSlowdown.factor, from + toleratedSlowdown.ms))
       continue;
-    const name = journeyName(design, next.id);
+    const name = journeyPhrase(design, next.id);
     return `the p99 latency of ${name} would rise from ${formatLatencyChange(from, to, next.targets).join(" to ")}`;
   }
   return null;

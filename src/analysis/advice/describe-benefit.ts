@@ -12,7 +12,7 @@ import { headlineJourneys } from "#src/analysis/metrics/worst-journey.ts";
 import type { ReportChange } from "#src/analysis/risks/exceeded-limit.ts";
 import { comparedRows, listMetricChanges, type MetricChange } from "#src/analysis/risks/metric-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { Risk } from "#src/core/results/risk.ts";
@@ -60,7 +60,7 @@ function sloChange(design: Design, { before, after }: ReportChange): string | nu
     const gain = slo.type === "availability" ? (1 - from) / (1 - next.actual) : from / next.actual;
     if (!next.met && gain < minFactor) continue;
     if (isMissedByErrors(slo)) return `Fewer requests fail, and the ${formatSlo(design, next)}`;
-    const subject = slo.type === "budget" ? "" : ` of ${journeyName(design, slo.journey)}`;
+    const subject = slo.type === "budget" ? "" : ` of ${journeyPhrase(design, slo.journey)}`;
     const metric = slo.type === "latency" ? sloMetric(slo) : capitalize(sloMetric(slo));
     const verb = slo.type === "availability" ? "rises" : "falls";
     return `${metric}${subject} ${verb} from ${formatSloValues(slo).actual} to ${formatSloValues(next).actual}`;
@@ -100,7 +100,7 @@ function downtimeChange(design: Design, { before, after }: ReportChange): string
     (item) => item.saved,
   );
   if (best === undefined) return null;
-  const subject = rows.length === 1 ? "Downtime" : `Downtime of ${journeyName(design, best.from.id)}`;
+  const subject = rows.length === 1 ? "Downtime" : `Downtime of ${journeyPhrase(design, best.from.id)}`;
   return `${subject} falls from ${formatDowntime(best.from)} to ${formatDowntime(best.to)} per year`;
 }
 

@@ -12,7 +12,7 @@ import { openRisks, significantRisks } from "#src/analysis/risks/open-risks.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -157,7 +157,7 @@ function sloAdvice(
   const journey = itemById(report.journeys, slo.journey);
   const goal = isMissedByErrors(slo)
     ? formatSlo(design, slo)
-    : `${sloMetric(slo)} of ${journeyName(design, slo.journey)} must go from ${actual} to ${target}`;
+    : `${sloMetric(slo)} of ${journeyPhrase(design, slo.journey)} must go from ${actual} to ${target}`;
   if (slo.type === "availability") {
     const cause = journey && downtimeCauses(journey)[0];
     if (journey === undefined || cause?.nodeIds[0] === undefined) return null;
@@ -165,7 +165,7 @@ function sloAdvice(
     const method = risk === undefined ? "" : `. ${preventionOf(risk).title}`;
     return {
       node: cause.nodeIds[0],
-      title: `Make ${journeyName(design, slo.journey)} survive an outage of ${joinWithAnd(nodeNames(design, cause.nodeIds))}`,
+      title: `Make ${journeyPhrase(design, slo.journey)} survive an outage of ${joinWithAnd(nodeNames(design, cause.nodeIds))}`,
       benefit: `It causes ${formatPercent(cause.minutesPerYear / journey.downtimeMinutesPerYear, { digits: 2 })} of the downtime, and ${goal}${method}`,
     };
   }

@@ -2,7 +2,7 @@ import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Annotation, Design, Entity } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { entityName, journeyName } from "#src/core/design/names.ts";
+import { entityName, journeyLabel } from "#src/core/design/names.ts";
 import { escapeNote } from "#src/core/design/text/markdown.ts";
 import { splitFields } from "#src/core/design/text/split-fields.ts";
 import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
@@ -65,7 +65,7 @@ function legendLines(design: Design, catalog: Catalog, journeyId: string): reado
     const text = match?.text ?? describeStepEdges(design, step.edges);
     return joinNonEmpty([`${step.number}.`, match?.branch && `**${match.branch}**`, escapeNote(text)], " ");
   });
-  const title = hasJourney ? journeyName(design, journeyId) : "Steps";
+  const title = hasJourney ? journeyLabel(design, journeyId) : "Steps";
   // In Markdown, only a list that starts at 1 can directly follow a paragraph.
   const gap = (drawn[0]?.number ?? 1) > 1 ? [""] : [];
   return [`**${escapeNote(title)}**`, ...gap, ...rows];

@@ -4,7 +4,7 @@ import { edgeUsesOf } from "#src/analysis/metrics/edge-uses.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { demandAtTarget } from "#src/core/results/demand-at-target.ts";
@@ -173,7 +173,7 @@ function journeyAlternatives(design: Design, edge: DesignEdge, guessed: Settings
     .filter((calls) => "weight" in guessed || !sameJson(calls, guessed["calls"]))
     .slice(0, maxJourneyAlternatives)
     .map((calls) => ({
-      label: `${joinWithAnd(Object.keys(calls).map((id) => journeyName(design, id)))} only`,
+      label: `${joinWithAnd(Object.keys(calls).map((id) => journeyPhrase(design, id)))} only`,
       values: { calls, ...("condition" in guessed && { condition: "always" }) },
     }));
 }

@@ -6,7 +6,7 @@ import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/do
 import { labelPhrases } from "#src/core/design/geometry/label-phrases.ts";
 import { cacheMissRule, unmarkedRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { type UnknownRecord, unique } from "#src/core/util/collections.ts";
@@ -159,7 +159,7 @@ export function formatCalls(design: Design, calls: JsonValue): string {
   const journeys = busy.length > 0 ? busy : users;
   const [only = ""] = journeys;
   if (journeys.length === 1 && calls[only] !== 1)
-    return `${formatCalls(design, Number(calls[only]))}, ${journeyName(design, only)} only`;
+    return `${formatCalls(design, Number(calls[only]))}, ${journeyPhrase(design, only)} only`;
   if (journeys.some((id) => calls[id] !== 1)) return "varies by journey";
   if (journeys.length === 0) return "no journey";
   const { source = "" } = design.journeys.get(only) ?? {};
@@ -167,7 +167,7 @@ export function formatCalls(design: Design, calls: JsonValue): string {
     (each.source === source) === users.includes(each.id) || (busy.length > 0 && isIdleJourney(design, each.id));
   if (journeys.length > 1 && [...design.journeys.values()].every(fitsClient)) return `${nodeName(design, source)} only`;
   if (journeys.length > 2) return `${journeys.length} journeys only`;
-  return `${journeys.map((id) => journeyName(design, id)).join(" and ")} only`;
+  return `${journeys.map((id) => journeyPhrase(design, id)).join(" and ")} only`;
 }
 
 /** Returns an empty string for a call that has only defaults. */

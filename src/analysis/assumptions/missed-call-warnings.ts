@@ -11,7 +11,7 @@ import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { connectionName, journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { receivedBy } from "./rate-warnings.ts";
@@ -71,7 +71,7 @@ function describeUnlisted(design: Design, edge: DesignEdge): Description | null 
     .map((journey) => ({ journeyId: journey.id, added: callsWithoutRoute(design, journey, edge) }))
     .filter(({ added }) => added.length > 0);
   if (additions.length === 0) return null;
-  const names = formatNameList(additions.map(({ journeyId }) => `“${journeyName(design, journeyId)}”`));
+  const names = formatNameList(additions.map(({ journeyId }) => journeyPhrase(design, journeyId)));
   return {
     message: `${connectionName(design, edge)} gets no calls, because no journey's route includes it.`,
     fix: `Add it to ${names}`,

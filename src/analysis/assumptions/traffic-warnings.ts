@@ -13,9 +13,9 @@ import { reconnectEdge, reverseEdge } from "#src/core/design/commands/rewire-com
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { journeyName, recordName } from "#src/core/design/names.ts";
+import { journeyRequests, recordName } from "#src/core/design/names.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyProposal } from "./apply-proposal.ts";
 import { missedCallWarnings } from "./missed-call-warnings.ts";
@@ -130,7 +130,8 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
   const [name, [edge]] = [nameOf(node), edges];
   const targets = formatNameList(edges.map(({ target }) => nameOf(target)));
   if (check === "dead-end") {
-    const message = `Requests of ${formatNameList(journeys.map((journey) => `“${journeyName(design, journey.id)}”`))} end at ${name} and count as successful.`;
+    const requests = formatNameList(journeys.map((journey) => journeyRequests(design, journey.id)));
+    const message = `${capitalize(requests)} end at ${name} and count as successful.`;
     if (edge === undefined) return { message, fix: `Connect ${name} to a service` };
     return edges.length > 1 || edge.values.has("calls") || node.listed.size > 0
       ? { message, fix: "Add one of its connections to each journey" }

@@ -11,7 +11,7 @@ import {
   type Measurement,
   type MeasurementTarget,
 } from "#src/core/design/measurements.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ascending, definedFields, idsOf, maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -94,7 +94,9 @@ export function calibrate(
     loads.length === 0
       ? succeed([])
       : adjusted === null
-        ? fail(`${journeyName(design, target.id)} doesn't wait for any component. Connect its source to one.`)
+        ? fail(
+            `${journeyWithVerb(design, target.id, "waits", "wait")} for no component. Connect the journey's source to one.`,
+          )
         : fitComponent(draft, adjusted);
 
   const changes = outcome.ok ? draft.changes() : [];

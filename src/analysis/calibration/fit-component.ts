@@ -1,7 +1,7 @@
 import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { LatencyKey } from "#src/core/design/measurements.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { ascending, maxBy, maxOf, sumBy } from "#src/core/util/collections.ts";
@@ -207,7 +207,7 @@ function describeSideEffects({ design, loads, target }: FitDraft, id: string): r
     ...(other === undefined
       ? []
       : [
-          `${journeyName(design, other.id)} also has measurements. If it uses ${nodeName(design, id)}, its prediction changes too.`,
+          `${journeyWithVerb(design, other.id, "also has", "also have")} measurements. If that journey uses ${nodeName(design, id)}, its prediction changes too.`,
         ]),
   ];
 }

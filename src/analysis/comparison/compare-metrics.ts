@@ -13,7 +13,7 @@ import {
 } from "#src/analysis/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -53,7 +53,7 @@ function compareDowntime(compared: VersionPair): MetricComparison {
   const journeyOf = ({ report }: ComparedVersion) => report && selectedOrWorstJourney(report, sharedId, "availability");
   const [previous, current] = [compared.before, compared.after].map((version) => {
     const journey = journeyOf(version);
-    return journey && journeyName(version.design, journey.id);
+    return journey && journeyLabel(version.design, journey.id);
   });
   return compare(
     compared,
@@ -156,7 +156,7 @@ function compareLatencies(compared: VersionPair): readonly MetricComparison[] {
   const { before, after } = compared;
   const journeys = new Map([...after.design.journeys, ...before.design.journeys]);
   return [...journeys.keys()].map((id) => {
-    const name = (after.design.journeys.get(id) ?? before.design.journeys.get(id))?.name ?? id;
+    const name = journeyLabel(after.design.journeys.has(id) ? after.design : before.design, id);
     const metric = { of: "journey", id, figure: "p99" } as const;
     return compare(
       compared,

@@ -17,7 +17,7 @@ import {
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
@@ -218,7 +218,7 @@ function describeOtherEffect(before: SolvedVersion, after: SolvedVersion): strin
     if (id === null || from === null || to === null || from.text === to.text) continue;
     const verb = to.value > from.value ? "raises" : "lowers";
     const name = metric === "latency" ? "p99 latency" : metric;
-    return `${verb} ${name} to ${to.text} on “${journeyName(after.design, id)}”`;
+    return `${verb} ${name} to ${to.text} on ${journeyPhrase(after.design, id)}`;
   }
   return null;
 }

@@ -16,7 +16,7 @@ import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { lacksLatency, mostFailingRow, selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
@@ -99,7 +99,7 @@ function throughputCell(design: Design, report: AnalysisReport): Reading {
   const limit =
     loadLimit.journey === null
       ? nodeName(design, bottleneckIdOf(report))
-      : `${journeyName(design, loadLimit.journey)} SLO`;
+      : `the SLO of ${journeyPhrase(design, loadLimit.journey)}`;
   const note = isUnscaled(report) ? `Set by ${limit}, without scaling` : `Set by ${limit}`;
   return { ...cell, note, status: statusOf(failsAtLoad(report)) };
 }
@@ -182,7 +182,7 @@ function journeyRow(columns: Columns, id: string, metric: JourneyMetric): Compar
     return unique(targets).length > 1 ? { ...cell, note: formatTarget(slo) } : cell;
   };
   const { design } = owners.at(-1) ?? columns[0];
-  return comparisonRow(columns, metric === "latency" ? "p99 latency" : "Availability", read, journeyName(design, id));
+  return comparisonRow(columns, metric === "latency" ? "p99 latency" : "Availability", read, journeyLabel(design, id));
 }
 
 /** Leads with the journey of each design's tile and the one that differs most. Others get a row if they differ. */

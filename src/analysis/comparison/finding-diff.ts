@@ -6,7 +6,7 @@ import { isSinglePoint, listedRisks, membersOf } from "#src/analysis/risks/liste
 import { confirmedRisks, openRisks, significantRisks } from "#src/analysis/risks/open-risks.ts";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
 import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -298,9 +298,12 @@ const differs = (previous: number, current: number): boolean =>
 function describeMetricChange({ at, nodes: [id = ""] }: Risk, before: EvaluatedState, after: EvaluatedState): string {
   const [journeyBefore, journeyAfter] = [before, after].map(({ report }) => itemById(report.journeys, at[0]));
   if (journeyBefore !== undefined && journeyAfter !== undefined) {
-    const name = journeyName(after.design, journeyAfter.id);
+    const name = journeyPhrase(after.design, journeyAfter.id);
     const [oldValue, newValue] = [journeyBefore.latencyMs.p99, journeyAfter.latencyMs.p99];
-    if (isBacklogged(journeyAfter.outcome)) return isBacklogged(journeyBefore.outcome) ? "" : `${name} is overloaded`;
+    if (isBacklogged(journeyAfter.outcome))
+      return isBacklogged(journeyBefore.outcome)
+        ? ""
+        : `${journeyWithVerb(after.design, journeyAfter.id, "is", "are")} overloaded`;
     const oldRatio = onTimeRatioOf(journeyBefore);
     const newRatio = onTimeRatioOf(journeyAfter);
     if (!isBacklogged(journeyBefore.outcome) && differs(1 - oldRatio, 1 - newRatio))

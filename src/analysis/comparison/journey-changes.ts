@@ -1,7 +1,7 @@
 import { formatCallDetails } from "#src/analysis/assumptions/guessed-traffic.ts";
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { nodeName, recordName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, recordName } from "#src/core/design/names.ts";
 import { joinsPrevious, listedCalls, type RouteCall, withoutCallMarks } from "#src/core/design/route.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -16,7 +16,7 @@ export function findJourneyChanges({ before, after }: VersionPair): readonly Des
   const journeysOnlyIn = (changeType: "new" | "gone", design: Design, other: Design) =>
     recordsOnlyIn(design.journeys, other.journeys).map((journey) => ({
       changeType,
-      subject: recordName(journey),
+      subject: journeyLabel(design, journey.id),
       description: `journey from ${nodeName(design, journey.source)}, ${formatTraffic(design, journey)}`,
       elementIds: [],
     }));
@@ -27,7 +27,7 @@ export function findJourneyChanges({ before, after }: VersionPair): readonly Des
       earlier.journeys,
       later.journeys,
       (previous, journey) => describeJourneyChanges(previous, journey, earlier, later),
-      (journey) => ({ subject: recordName(journey), elementIds: [] }),
+      (journey) => ({ subject: journeyLabel(later, journey.id), elementIds: [] }),
     ),
   ];
 }

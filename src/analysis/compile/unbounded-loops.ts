@@ -1,5 +1,5 @@
 import type { Problem } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, isCallLoop, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
@@ -48,7 +48,7 @@ export function findEndlessRoute({ model, resolved }: CompiledDesign): Problem |
       return {
         code: "unbounded-call-loop",
         path: listedCallPath(resolved.design, journey.id, edge.source.node.id, callIndex),
-        message: `The route of ${recordName(journey)} never ends: ${caller} calls ${target}, which leads back to ${caller}.`,
+        message: `The route of ${journeyPhrase(resolved.design, journey.id)} never ends: ${caller} calls ${target}, which leads back to ${caller}.`,
         expected: `a route without this call, a lower percentage, or the "Ends a loop" setting on its connection`,
       };
     }

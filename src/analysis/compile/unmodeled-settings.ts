@@ -1,6 +1,6 @@
 import { configuredReplicas, maxReplicas } from "#src/core/component-api/replication.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyClause, journeyPhrase, recordName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { modelsBursts } from "#src/core/engine/solve/burst-delays.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
@@ -76,11 +76,11 @@ export function findUnmodeledSettings(compiled: CompiledDesign): UnmodeledSettin
     const peak = peakToMeanRatio(journey);
     if (peak > 1) {
       warnings.push(
-        `Metrics assume that ${journey.name ?? id} stays at its peak, ${formatMultiple(peak)} its mean rate. Cost and growth use the mean.`,
+        `Metrics assume that ${journeyClause(resolved.design, id, "stays", "stay")} at the peak, ${formatMultiple(peak)} the mean rate. Cost and growth use the mean.`,
       );
       continue;
     }
-    warnings.push(randomArrivalsWarning(journey, arrivals.pattern));
+    warnings.push(randomArrivalsWarning(journeyPhrase(resolved.design, id), arrivals.pattern));
   }
   return { warnings, nodes };
 }
@@ -112,12 +112,12 @@ function shardKeyWarnings(resolved: ResolvedDesign, node: ResolvedNode): readonl
   return entities.length > 0 ? [] : [`${start} until you set which data it holds and how journeys read it.`];
 }
 
-export function ignoredBurstsWarning({ model }: CompiledDesign, { id, name }: Journey, node: number): string {
-  return `The analysis ignores the bursts of ${name ?? id} at ${model.nodeNames?.[node]}. Simulate to see their effect.`;
+export function ignoredBurstsWarning({ model, resolved }: CompiledDesign, { id }: Journey, node: number): string {
+  return `The analysis ignores the bursts of ${journeyPhrase(resolved.design, id)} at ${model.nodeNames?.[node]}. Simulate to see their effect.`;
 }
 
-export function randomArrivalsWarning({ id, name }: Journey, pattern: keyof typeof arrivalPatternLabels): string {
-  return `The analysis assumes random arrivals for ${name ?? id}. Simulate to see the effect of ${arrivalPatternLabels[pattern]}.`;
+export function randomArrivalsWarning(journey: string, pattern: keyof typeof arrivalPatternLabels): string {
+  return `The analysis assumes random arrivals for ${journey}. Simulate to see the effect of ${arrivalPatternLabels[pattern]}.`;
 }
 
 /** Returns the nodes on a journey that have a rate limit, queue timeout, or priorities, or serve a fixed number of users. */
@@ -152,8 +152,8 @@ function ineffectiveSettingWarnings({ resolved: { design }, model, quotas }: Com
     prioritiesIn(design).length > 1 && model.stations.every(({ priorities }) => priorities === undefined);
   return [
     ...unenforced.map(
-      ({ id, name }) =>
-        `The per-user limit of ${name ?? id} isn't enforced. The journey needs a request rate and a gateway or rate limiter on its path.`,
+      ({ id }) =>
+        `The per-user limit of ${journeyPhrase(design, id)} isn't enforced. The journey needs a request rate and a gateway or rate limiter on its path.`,
     ),
     ...(arePrioritiesUnused
       ? ["Journey priorities have no effect because no component uses priority scheduling."]

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyWithVerb } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
@@ -151,7 +151,7 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
 }
 
 function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHeadline): MetricTile {
-  const subject = journeyName(design, journey.id);
+  const subject = journeyLabel(design, journey.id);
   const { p99 } = journey.latencyMs;
   const { outcome } = journey;
   const base = { label: labels.latency, subject, metric: { of: "journey", id: journey.id, figure: "p99" } } as const;
@@ -216,7 +216,7 @@ function failureTile(design: Design, report: HeadlineReport): MetricTile | null 
     value,
     unit: formatWorstShare(total) === formatWorstShare(worst.outcome) ? "" : "overall",
     status: "missed",
-    subject: journeyName(design, worst.id),
+    subject: journeyLabel(design, worst.id),
     detail: `, ${formatWorstShare(worst.outcome)}`,
     description: `With all components up, ${describeOutcome(total)}.`,
     metric: { of: "design", figure: "failedFraction" },
@@ -232,7 +232,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
     unit: "",
     metric: { of: "journey", id, figure: "availability" },
   } as const;
-  const name = journeyName(design, id);
+  const name = journeyLabel(design, id);
   // Without its name, one journey's failures would read as those of the whole design.
   const named = (detail: string, afterName = detail.toLowerCase()): Pick<MetricTile, "subject" | "detail"> =>
     design.journeys.size > 1 || !design.journeys.has(id) ? { subject: name, detail: `, ${afterName}` } : { detail };
@@ -246,7 +246,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
       description: `${capitalize(formatSlo(design, slo))}.`,
     };
   }
-  const description = `${name} has no availability SLO.`;
+  const description = `${journeyWithVerb(design, id, "has", "have")} no availability SLO.`;
   // Show whichever cause of failed requests is larger.
   if (outcome !== null && sharesOf(outcome).failed > 1 - availability)
     return { ...tile, status: "info", ...named(`Another ${formatOutcome(outcome)}`), description };

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
@@ -50,7 +50,7 @@ export function liveJourneyId(
 
 function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "journeys">): MetricTile {
   const label = "p99 latency";
-  const subject = journeyName(design, id);
+  const subject = journeyLabel(design, id);
   const journey = journeys.get(id);
   if (journey === undefined) return emptyTile(label, "Starting");
   if (journey.p99Ms === null) {
@@ -85,8 +85,8 @@ function successTile(design: Design, { total, journeys }: Pick<LiveState, "total
     // The total hides the loss of a journey with little traffic.
     ...(down !== undefined &&
       journeys.size > 1 && {
-        subject: journeyName(design, down),
-        detail: others.length === 0 ? " is down" : ` +${others.length} are down`,
+        subject: journeyLabel(design, down),
+        detail: others.length === 0 ? ", down" : ` +${others.length}, down`,
       }),
   };
 }

@@ -1,7 +1,7 @@
 import { isIdleJourney } from "#src/analysis/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { parseRowId } from "#src/core/design/ids.ts";
-import { journeyName, serviceRequestsName } from "#src/core/design/names.ts";
+import { journeyName, journeyWording, serviceRequestsName } from "#src/core/design/names.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { splitByService } from "./split-by-service.ts";
@@ -27,6 +27,17 @@ const rowsByServiceOf = memoize((design: Design): ReadonlyMap<string, readonly s
   }
   return rows;
 });
+
+/** Words an entry of `nameRows` for a sentence. Its `name` is the one that JSON has. */
+export function rowsPhrase(design: Design, { ids }: Pick<NamedRows, "ids">): { name: string; isPlural: boolean } {
+  const [first = ""] = ids;
+  for (const [serviceId, rows] of rowsByServiceOf(design)) {
+    const isWholeService = rows.length === ids.length && rows.includes(first);
+    if (isWholeService) return { name: serviceRequestsName(design, serviceId), isPlural: true };
+  }
+  const { phrase, isPlural } = journeyWording(design, first);
+  return { name: phrase, isPlural };
+}
 
 /** Names journeys and rows that fare the same, such as in an outage. A service is named once if all its rows do. */
 export function nameRows(design: Design, ids: readonly string[]): readonly NamedRows[] {

@@ -40,7 +40,7 @@ export function addCdn(context: RemedyContext, origin: ResolvedNode, given?: num
     title: `Add a CDN in front of ${context.nameOf(origin)}`,
     tradeOff:
       "Users can see old content until it expires or you purge it. Personalized responses must bypass the CDN, and its outages become yours.",
-    assumptions: [`The CDN serves ${formatPercent(hitRatio)} of requests for ${context.namesOf(journeys)}.`],
+    assumptions: [`The CDN serves ${formatPercent(hitRatio)} of ${context.requestsOf(journeys)}.`],
     hitRatio,
     remaining: 1 - (hitRatio * recordsPerSecond(cached)) / recordsPerSecond(flows),
     apply(original) {

@@ -4,6 +4,7 @@ import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { sizeSettingsOf } from "#src/core/design/call-bytes.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import {
   accessEdges,
   accessEdgesOfShards,
@@ -75,7 +76,7 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
   const batchedWork =
     ((1 - readWorkOf(context, busy)) * writesOver(batched)) / writesOver(accessEdgesOfShards(context, database));
   const cost = `A batch of ${batch.size} writes costs ${name} as much as ${batch.work} single writes.`;
-  const users = context.namesOf(queued?.journeys ?? []);
+  const users = context.requestsOf(queued?.journeys ?? []);
   return {
     node: database.node.id,
     ...(queued === null
@@ -89,7 +90,7 @@ export function batchWrites(context: RemedyContext, database: ResolvedNode, busy
       : {
           type: "queue",
           ...titledForShards(context, database, ({ each }) => `Queue writes to ${each} and apply them in batches`),
-          tradeOff: `Users no longer wait for the write in ${users}, so it can fail after they see a success, and a read can miss it. Writes must be idempotent, because a message can arrive twice.`,
+          tradeOff: `${capitalize(users)} no longer wait for the write, so it can fail after users see a success, and a read can miss it. Writes must be idempotent, because a message can arrive twice.`,
           assumptions: [cost, `The response to ${users} needs nothing from the write, such as a generated ID.`],
         }),
     remaining: 1 - batchedWork * (1 - batch.work / batch.size),
@@ -143,7 +144,7 @@ function findQueuedWrites(context: RemedyContext, database: ResolvedNode): Queue
   const journeys = eventual.filter((journey) => !needsConfirmation(context, journey, database));
   const movable = awaited.filter((edge) => awaitedOver(edge).some((journey) => journeys.includes(journey)));
   if (movable.length === 0)
-    return `Users must know that the write in ${context.namesOf(eventual)} succeeded, as for a payment or a booking, and a queue would confirm it too early.`;
+    return `Users must know that ${context.requestsOf(eventual)} succeeded, as for a payment or a booking, and a queue would confirm it too early.`;
   return { edges: movable.filter(({ target }) => target === movable[0]?.target), journeys };
 }
 

@@ -3,7 +3,7 @@ import { type Fleet, fleetsOf } from "#src/analysis/compile/fleet.ts";
 import type { Operation } from "#src/analysis/compile/resolve/read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { Design, DesignNode, Journey, Settings } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyRequests, listJourneysWithVerb, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { forEachStep, usesStation } from "#src/core/engine/flow/program-walk.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
@@ -121,15 +121,20 @@ export class RemedyContext {
     return nodeName(this.design, node.id);
   }
 
-  namesOf(journeys: readonly Journey[]): string {
-    return joinWithAnd(journeys.map(({ id }) => journeyName(this.design, id)));
+  requestsOf(journeys: readonly Journey[]): string {
+    return joinWithAnd(journeys.map(({ id }) => journeyRequests(this.design, id)));
   }
 
-  /** Returns a clause such as "Checkout requires strong consistency". */
+  /** Returns a clause such as "“Checkout” requires strong consistency". */
   describeConsistency(journeys: readonly Journey[]): string {
     const strong = journeys.filter(({ consistency }) => consistency === "strong");
     const [named, level] = strong.length > 0 ? [strong, "strong"] : [journeys, "read-your-writes"];
-    return `${this.namesOf(named)} ${named.length === 1 ? "requires" : "require"} ${level} consistency`;
+    return `${listJourneysWithVerb(
+      this.design,
+      named.map(({ id }) => id),
+      "requires",
+      "require",
+    )} ${level} consistency`;
   }
 }
 

@@ -9,9 +9,10 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { withShardKey } from "#src/core/design/entities/holders.ts";
-import { entityName } from "#src/core/design/names.ts";
+import { entityName, journeyPhrase } from "#src/core/design/names.ts";
 import { countAtTarget, exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { minBy, unique } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
 import { streamChanges } from "./add-change-stream.ts";
@@ -121,7 +122,7 @@ export function readFromCopy(
     type: "read-copy",
     subject: `reads of ${cause.journey.id}`,
     node: database.node.id,
-    tradeOff: `${context.namesOf([cause.journey])} can miss a recent write, because a copy lags.`,
+    tradeOff: `${capitalize(journeyPhrase(context.design, cause.journey.id))} can miss a recent write, because a copy lags.`,
     assumptions: [],
     remaining: remainingWith(traffic.filter((each) => !reads.includes(each))),
   } as const;

@@ -8,7 +8,7 @@ import { maxShards } from "#src/core/component-api/sharding.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import type { Entity, ShardKey } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
-import { entityName } from "#src/core/design/names.ts";
+import { entityName, journeyClause } from "#src/core/design/names.ts";
 import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
 import { findById, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -80,7 +80,7 @@ export function mostUneven(traffic: readonly ShardTraffic[], shards: number): Sh
 
 /** Says why traffic is uneven, as a clause: "Find order asks every shard". */
 export function describeUneven(context: RemedyContext, { journey, entity, key, isScattered }: ShardTraffic): string {
-  if (isScattered) return `${context.namesOf([journey])} asks every shard`;
+  if (isScattered) return `${journeyClause(context.design, journey.id, "asks", "ask")} every shard`;
   const subject = `the shard key ${key.field ?? `of ${entityName(required(entity, "entity"))}`}`;
   return key.spread === "time"
     ? `${subject} grows with time, so one shard gets every write`

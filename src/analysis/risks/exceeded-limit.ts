@@ -1,6 +1,6 @@
 import { maxStorageUse } from "#src/analysis/compile/results/data/growth-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyRequests, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
@@ -55,15 +55,15 @@ export function onTimeRatioOf({ outcome, availability }: JourneyReport): number 
 
 function* journeyLimits(design: Design, { before, after }: ReportChange): Generator<string> {
   for (const [old, next] of paired(before.journeys, after.journeys, ({ id }) => id)) {
-    const name = journeyName(design, old.id);
+    const name = journeyPhrase(design, old.id);
     const from = onTimeRatioOf(old);
     const to = onTimeRatioOf(next);
-    if (to < from - toleratedErrorRate) yield `more ${name} requests would fail or be slow`;
+    if (to < from - toleratedErrorRate) yield `more ${journeyRequests(design, old.id)} would fail or be slow`;
     const target = availabilityTargetOf(design, design.journeys.get(old.id)) ?? 0;
-    if (from >= target && to < target) yield `${name} would miss its ${formatPercent(target)} availability SLO`;
+    if (from >= target && to < target) yield `${name} would miss the ${formatPercent(target)} availability SLO`;
     for (const [index, { met, percentile, ms }] of old.targets.entries()) {
       if (met && next.targets[index]?.met === false)
-        yield `${name} would miss its p${formatNumber(percentile)} latency SLO of ${formatDurationMs(ms)}`;
+        yield `${name} would miss the p${formatNumber(percentile)} latency SLO of ${formatDurationMs(ms)}`;
     }
   }
 }
@@ -124,6 +124,6 @@ function* dataLimits(design: Design, { before, after }: ReportChange): Generator
     if (old.tolerates.writes && next.tolerates.writes === 0) yield `one failure would stop writes to ${name}`;
   }
   for (const [old, next] of paired(before.data.journeys, after.data.journeys, ({ id }) => id)) {
-    if (old.keepsConsistency && !next.keepsConsistency) yield `${journeyName(design, old.id)} could read stale data`;
+    if (old.keepsConsistency && !next.keepsConsistency) yield `${journeyPhrase(design, old.id)} could read stale data`;
   }
 }

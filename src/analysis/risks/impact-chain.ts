@@ -4,7 +4,7 @@ import type { LiveJourney } from "#src/analysis/metrics/simulation/live-traffic.
 import { liveFailedShare } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import { formatOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -170,7 +170,7 @@ function loadStep(design: Design, row: LoadRow, arrivalsPerSecond: number, utili
 }
 
 function journeyStep(design: Design, id: string, value: string, isBad: boolean): ImpactStep {
-  return { key: `journey ${id}`, nodeId: null, text: journeyName(design, id), value, isBad };
+  return { key: `journey ${id}`, nodeId: null, text: journeyLabel(design, id), value, isBad };
 }
 
 function limitJourneys(steps: readonly ImpactStep[]): readonly ImpactStep[] {

@@ -7,7 +7,7 @@ import {
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyWording } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { findRow, rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
@@ -181,10 +181,12 @@ function journeyChanges(
       const endsOverload = isLatency && failsFromOverload(before, journey) && !failsFromOverload(after, next);
       const [from, to] = [endsOverload ? null : metric.read(journey), metric.read(next)];
       if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
-      const parts = rows.length === 1 ? [metric.name] : [metric.name, journeyName(design, journey.id)];
+      const { label, phrase } = journeyWording(design, journey.id);
+      const name = rows.length === 1 ? metric.name : `${metric.name}, ${label}`;
+      const subject = rows.length === 1 ? metric.name : `${metric.name} of ${phrase}`;
       const texts = isLatency ? formatLatencyChange(from, to, journey.targets) : undefined;
       return compare(
-        { ...metric, name: parts.join(", "), subject: parts.join(" of ") },
+        { ...metric, name, subject },
         from,
         to,
         texts?.map((text) => text.replace(NO_VALUE, "Overloaded")),

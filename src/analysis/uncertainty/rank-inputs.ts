@@ -6,7 +6,7 @@ import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/analysis/what-if/format-effect.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { LikelyMetric, RankedInput } from "#src/core/results/likely-ranges.ts";
 import { descending, getOrCreate, groupBy, idsOf, maxBy, totalsBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
@@ -157,5 +157,6 @@ function describeInput(
 
 function titleOf(design: Design, { of, id, field }: UncertainInput): string {
   if (of === "requirements") return field.title;
-  return `${{ node: nodeName, edge: edgeName, journey: journeyName }[of](design, id)} ${inSentence(field.title)}`;
+  if (of === "journey") return `${field.title} of ${journeyPhrase(design, id)}`;
+  return `${{ node: nodeName, edge: edgeName }[of](design, id)} ${inSentence(field.title)}`;
 }

@@ -1,10 +1,10 @@
 import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { type NamedRows, nameRows } from "#src/analysis/paths/name-rows.ts";
+import { type NamedRows, nameRows, rowsPhrase } from "#src/analysis/paths/name-rows.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyClause, journeyPhrase, journeyRequests } from "#src/core/design/names.ts";
 import { isDown, type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { idsOf, sumBy } from "#src/core/util/collections.ts";
@@ -13,7 +13,7 @@ import { formatLatency } from "#src/core/util/precision.ts";
 import type { Consequence, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
 import { addedFailuresPerSecond, isWorse } from "./outcome-change.ts";
 
-/** The one statement of an outage's impact, as a clause: "Checkout is down, and 20% of requests fail". */
+/** The one statement of an outage's impact, as a clause: "“Checkout” is down, and 20% of requests fail". */
 export function describeOutageImpact(design: Design, impact: Consequence | Interruption): string {
   const { journeys, before, after } = impact;
   const usual = sharesOf(before).failed;
@@ -42,9 +42,9 @@ export function describeDownJourneys(
   journeys: JourneyResults,
   rows: readonly NamedRows[] = nameRows(design, downRowIds(design, journeys)),
 ): string | null {
-  const ids = rows.flatMap((each) => each.ids);
-  const isOneJourney = ids.length === 1 && ids.every((id) => design.journeys.has(id));
-  return rows.length === 0 ? null : `${listNames(rows)} ${isOneJourney ? "is" : "are"} down`;
+  const phrases = rows.map((each) => rowsPhrase(design, each));
+  const isPlural = phrases.length > 1 || phrases.some((phrase) => phrase.isPlural);
+  return rows.length === 0 ? null : `${listNames(phrases)} ${isPlural ? "are" : "is"} down`;
 }
 
 function describeChange({ before, after }: OutcomeChange, requests: string): string {
@@ -53,21 +53,20 @@ function describeChange({ before, after }: OutcomeChange, requests: string): str
   return usual > minErrorRate ? `${clause} (normally, ${formatShare(usual)} fail)` : clause;
 }
 
-/** Describes a journey's impact as a clause, such as "12% of Checkout requests fail". */
+/** Describes a journey's impact as a clause, such as "12% of writes fail". */
 export function describeJourneyImpact(design: Design, journey: JourneyConsequence): string {
-  const name = journeyName(design, journey.id);
-  if (isDown(journey.after)) return `${name} is down`;
-  const errors = isWorse(journey) ? [describeChange(journey, `${name} requests`)] : [];
+  if (isDown(journey.after)) return `${journeyClause(design, journey.id, "is", "are")} down`;
+  const errors = isWorse(journey) ? [describeChange(journey, journeyRequests(design, journey.id))] : [];
   return [...errors, ...describeMissedSlos(design, journey)].join(", and ");
 }
 
 /** Returns a clause for each newly missed SLO. A journey that's down or all slow needs none. */
 export function describeMissedSlos(design: Design, journey: JourneyConsequence): readonly string[] {
   if (journey.verdict === "lost") return [];
-  const name = journeyName(design, journey.id);
+  const name = journeyPhrase(design, journey.id);
   return journey.missedTargets.map(({ percentile, ms, actualMs }) =>
     actualMs === null
-      ? `${name} misses its p${percentile} latency SLO`
+      ? `${journeyClause(design, journey.id, "misses its", "miss their")} p${percentile} latency SLO`
       : `the p${percentile} latency of ${name} is ${formatLatency(actualMs, [{ ms }])} (SLO: ${formatDurationMs(ms)})`,
   );
 }

@@ -1,6 +1,6 @@
 import { defaultEffectAmounts } from "#src/analysis/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
 
 /** Describes a scenario effect without its timing, such as "Link cache is down." */
@@ -29,7 +29,7 @@ function formatEffect(design: Design, effect: ScenarioEffect, { is, are }: Recor
     case "scale":
       return `${name} scales to ${amount === undefined ? "its maximum" : formatNumber(amount, { digits: 6 })} on a schedule`;
     case "traffic":
-      return `Load ${formatMultiple(amount ?? defaultEffectAmounts.traffic)}${effect.journey ? ` on ${journeyName(design, effect.journey)}` : ""}`;
+      return `Load ${formatMultiple(amount ?? defaultEffectAmounts.traffic)}${effect.journey ? ` on ${journeyPhrase(design, effect.journey)}` : ""}`;
     case "partition":
       return isEdge ? `${name}${is} disconnected` : `${name}${is} unreachable`;
   }

@@ -4,7 +4,7 @@ import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import type { ZoneLoss } from "#src/analysis/compile/resolve/zone-losses.ts";
 import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
@@ -205,26 +205,26 @@ export function describeFallbacks(design: Design, { fallbacks, goneWithout, drop
 
 type WithSlowest = Pick<Consequence, "slowest">;
 
-/** Returns the journey's name, and its p99 latency before and after. Null unless it changes by more than 1%. */
+/** Returns the journey's ID, and its p99 latency before and after. Null unless it changes by more than 1%. */
 function p99ChangeOf(design: Design, { slowest }: WithSlowest): readonly string[] | null {
   if (slowest === null) return null;
   const { journey, beforeMs, afterMs } = slowest;
   if (beforeMs !== null && afterMs !== null && Math.abs(afterMs / beforeMs - 1) <= 0.01) return null;
   const targets = design.journeys.get(journey)?.latencyTargets;
-  return [journeyName(design, journey), ...formatLatencyChange(beforeMs, afterMs, targets)];
+  return [journey, ...formatLatencyChange(beforeMs, afterMs, targets)];
 }
 
 function describeSlowest(design: Design, result: WithSlowest): string {
-  const [name, before, after] = p99ChangeOf(design, result) ?? [];
-  return name === undefined ? "" : ` The p99 latency of ${name} goes from ${before} to ${after}.`;
+  const [id, before, after] = p99ChangeOf(design, result) ?? [];
+  return id === undefined ? "" : ` The p99 latency of ${journeyPhrase(design, id)} goes from ${before} to ${after}.`;
 }
 
 /** Formats the largest noticeable p99 change for a table cell, and then its journey if the design has several. */
 export function formatSlowestP99(design: Design, result: Pick<Consequence, "slowest" | "journeys">): readonly string[] {
-  const [name, before, after] = p99ChangeOf(design, result) ?? [];
+  const [journeyId, before, after] = p99ChangeOf(design, result) ?? [];
   const isStopped = result.journeys.some(({ id, after }) => id === result.slowest?.journey && isDown(after));
   const text = result.slowest?.afterMs !== null ? `${before} → ${after}` : isStopped ? "Down" : "Unbounded";
-  return name === undefined ? [] : [text, ...(design.journeys.size > 1 ? [name] : [])];
+  return journeyId === undefined ? [] : [text, ...(design.journeys.size > 1 ? [journeyLabel(design, journeyId)] : [])];
 }
 
 export function listNodes(design: Design, items: readonly { readonly node: string }[]): string {
@@ -387,13 +387,13 @@ export function describeRemoval(design: Design, removal: RemovalResult): string 
   if (removal.neededBy !== undefined)
     return `Only if ${formatShortList(nodeNames(design, removal.neededBy))} can work without it, because no origin has that data. Other callers can use their origin without missing an SLO.`;
   if (endedJourneys.length > 0)
-    return `No: ${formatShortList(endedJourneys.map((id) => journeyName(design, id)))} ${endedJourneys.length === 1 ? "starts" : "start"} there.`;
+    return `No: it's the source of ${formatShortList(endedJourneys.map((id) => journeyPhrase(design, id)))}.`;
   if (isSpared) return `${removalExplanations[bypass]}.${describeSlowest(design, removal)}`;
   if (overloaded.length > 0) return `No: ${listUtilizations(design, overloaded)} would be overloaded.`;
   const missed = missedTargets.map((target) =>
     target.of === "latency"
-      ? `the p${target.percentile} latency of ${journeyName(design, target.journey)} would ${target.actualMs === null ? "miss its SLO because too many requests would fail" : `be ${formatLatency(target.actualMs, [target])} (SLO: ${formatDurationMs(target.ms)})`}`
-      : `the availability of ${journeyName(design, target.journey)} would be ${formatPercent(target.actual)} (SLO: ${formatPercent(target.target)})`,
+      ? `the p${target.percentile} latency of ${journeyPhrase(design, target.journey)} would ${target.actualMs === null ? "miss its SLO because too many requests would fail" : `be ${formatLatency(target.actualMs, [target])} (SLO: ${formatDurationMs(target.ms)})`}`
+      : `the availability of ${journeyPhrase(design, target.journey)} would be ${formatPercent(target.actual)} (SLO: ${formatPercent(target.target)})`,
   );
   return `No: ${formatShortList(missed)}.`;
 }

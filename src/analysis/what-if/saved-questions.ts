@@ -1,8 +1,8 @@
 import { defaultEffectAmounts } from "#src/analysis/compile/scenario.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyClause, nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
+import { capitalize, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
 import type { SolvedState } from "./affected-subgraph.ts";
@@ -56,10 +56,10 @@ function effectsTitle(design: Design, effects: readonly ScenarioEffect[]): strin
   const shared = new Set(durations).size === 1 ? durations[0] : undefined;
   const changes = effects.map((effect, index) => {
     const { type, journey, amount = defaultEffectAmounts.traffic } = effect;
-    const change =
-      type === "traffic"
-        ? `${journey ? `${journeyName(design, journey)} traffic` : index === 0 ? "Traffic" : "traffic"} ${amount < 1 ? "drops to" : "spikes"} ${formatMultiple(amount)}`
-        : describeEffect(design, effect);
+    const [singular, plural] = amount < 1 ? ["drops to", "drop to"] : ["spikes", "spike"];
+    const clause = journey ? journeyClause(design, journey, singular, plural) : `traffic ${singular}`;
+    const spike = `${index === 0 ? capitalize(clause) : clause} ${formatMultiple(amount)}`;
+    const change = type === "traffic" ? spike : describeEffect(design, effect);
     return shared === undefined ? `${change}${durations[index]}` : change;
   });
   return effects.length === 0 ? "Unnamed question" : `${formatShortList(changes)}${shared ?? ""}`;

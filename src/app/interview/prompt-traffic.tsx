@@ -6,7 +6,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isGuessed, promptRule } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { namesIn, nodeName, recordName, unusedName } from "#src/core/design/names.ts";
+import { journeyLabel, namesIn, nodeName, toStoredJourneyName, unusedName } from "#src/core/design/names.ts";
 import { TrafficTable } from "#src/editor/analysis-pane/journeys/traffic-table.tsx";
 import { PaneLink, PaneNote } from "#src/editor/analysis-pane/pane-text.tsx";
 import { createActionRegistry } from "#src/editor/session/actions.ts";
@@ -96,6 +96,11 @@ function RowFields({ journey }: { readonly journey: Journey }): ReactElement {
   const { id, source, operation = "read" } = journey;
   const update = useJourneyUpdate(id);
 
+  function rename(text: string): string | null {
+    if (text.trim() === "") return null;
+    return update("name", (each) => ({ ...each, name: toStoredJourneyName(design, each, text) }));
+  }
+
   function remove(button: HTMLElement): void {
     // The button is about to unmount.
     button.closest("section")?.querySelector("button")?.focus();
@@ -106,10 +111,10 @@ function RowFields({ journey }: { readonly journey: Journey }): ReactElement {
     <div className={styles["fields"]}>
       <TextField
         label="Journey name"
-        value={recordName(journey)}
+        value={journeyLabel(design, id)}
         maxLength={limits.labelLength}
         ifEmpty={(before) => before}
-        onCommit={(name) => (name.trim() === "" ? null : update("name", (each) => ({ ...each, name })))}
+        onCommit={rename}
       />
       <TextField
         label="Sent by"

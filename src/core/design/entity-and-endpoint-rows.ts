@@ -1,5 +1,5 @@
 import type { Design, Endpoint, Entity } from "./document.ts";
-import { entityName, journeyName, nodeName } from "./names.ts";
+import { entityName, journeyLabel, nodeName } from "./names.ts";
 
 /** An entity for display, with names in place of IDs. A value that isn't set is empty. */
 interface EntityRow {
@@ -28,7 +28,7 @@ export function toEndpointRow(design: Design, endpoint: Endpoint): EndpointRow {
   return {
     method,
     path,
-    journey: journey === undefined ? "" : journeyName(design, journey),
+    journey: journey === undefined ? "" : journeyLabel(design, journey),
     entity: entity === undefined ? "" : entityName(entity),
     servedBy: servedBy === undefined ? "" : nodeName(design, servedBy),
     summary,

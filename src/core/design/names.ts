@@ -40,18 +40,64 @@ type JourneyTables = Pick<Design, "journeys" | "nodes">;
 
 /** Names a journey or row on its own, as in a table cell: "Writes", "Writes to Cart", or "Follow a link". */
 export function journeyLabel(design: JourneyTables, id: string): string {
-  return wordingOf(design, id).label;
+  return journeyWording(design, id).label;
 }
 
 /** Names a journey or row inside a sentence: writes, writes to Cart, or “Follow a link” with its quotes. */
 export function journeyPhrase(design: JourneyTables, id: string): string {
-  return wordingOf(design, id).phrase;
+  return journeyWording(design, id).phrase;
 }
 
-/** Starts a sentence with a journey and the verb that agrees with it: "Writes miss" or "“Checkout” misses". */
+/** Returns a journey with the verb that agrees with it: "writes miss" or "“Checkout” misses". */
+export function journeyClause(design: JourneyTables, id: string, singular: string, plural: string): string {
+  const { phrase, isPlural } = journeyWording(design, id);
+  return `${phrase} ${isPlural ? plural : singular}`;
+}
+
+/** Starts a sentence with a `journeyClause`. */
 export function journeyWithVerb(design: JourneyTables, id: string, singular: string, plural: string): string {
-  const { phrase, isPlural } = wordingOf(design, id);
-  return `${capitalize(phrase)} ${isPlural ? plural : singular}`;
+  return capitalize(journeyClause(design, id, singular, plural));
+}
+
+/** Lists journeys with the verb that agrees with them: "reads and “Search” require". */
+export function listJourneysWithVerb(
+  design: JourneyTables,
+  ids: readonly string[],
+  singular: string,
+  plural: string,
+): string {
+  const [first = ""] = ids;
+  if (ids.length === 1) return journeyClause(design, first, singular, plural);
+  return `${joinWithAnd(ids.map((id) => journeyPhrase(design, id)))} ${plural}`;
+}
+
+/** Names a journey's requests, to follow a count or a percentage: "writes" or "“Checkout” requests". */
+export function journeyRequests(design: JourneyTables, id: string): string {
+  const { phrase, isPlural } = journeyWording(design, id);
+  return isPlural ? phrase : `${phrase} requests`;
+}
+
+/** Labels a client's reads or writes to a service, even if it sends none yet. */
+export function serviceRowLabel(
+  design: JourneyTables,
+  { source, operation = "read" }: Pick<Journey, "source" | "operation">,
+  serviceId: string,
+): string {
+  return trafficWording(design, { noun: `${operation}s`, source, service: nodeName(design, serviceId) }).label;
+}
+
+/** Returns the name to store for typed text. A generated label, typed again, restores the generated name. */
+export function toStoredJourneyName(design: JourneyTables, journey: Journey, typed: string): string {
+  const { id, source, operation = "read" } = journey;
+  const others = { nodes: design.nodes, journeys: new Map(design.journeys) };
+  others.journeys.delete(id);
+  const wholeLabel = trafficWording(design, { noun: `${operation}s`, source }).label;
+  if (typed === wholeLabel) return defaultJourneyName(others, source, operation);
+  if (!typed.startsWith(`${wholeLabel} to `)) return typed;
+  const serviceId = [...design.nodes.keys()].find((each) => serviceRowLabel(design, journey, each) === typed);
+  return serviceId === undefined
+    ? typed
+    : unusedName(serviceRowName(design, journey, serviceId), namesIn(others.journeys));
 }
 
 interface Wording {
@@ -70,7 +116,7 @@ interface Traffic {
   readonly number?: number;
 }
 
-function wordingOf(design: JourneyTables, id: string): Wording {
+export function journeyWording(design: JourneyTables, id: string): Wording {
   const wordings = wordingsOf(design);
   const own = wordings.get(id);
   if (own !== undefined) return own;
@@ -88,7 +134,7 @@ const wordingsOf = memoize((design: JourneyTables): ReadonlyMap<string, Wording>
   for (const journey of design.journeys.values()) {
     if (parseRowId(journey.id).serviceId !== null) continue;
     const traffic = readGeneratedName(design, journey);
-    if (traffic === null) wordings.set(journey.id, nameWording(recordName(journey)));
+    if (traffic === null) wordings.set(journey.id, nameWording(recordName(journey).replace(generatedEnding, " $1")));
     else generated.set(journey.id, traffic);
   }
   for (const [id, traffic] of generated) wordings.set(id, unusedWording(design, traffic, wordings));
@@ -99,7 +145,10 @@ function nameWording(name: string): Wording {
   return { label: name, phrase: `“${name}”`, isPlural: false };
 }
 
-const generatedName = /^(?:(.+): )?(reads|writes|requests)(?: (\d{1,3}))?$/is;
+const generatedName = /^(?:(.+): (?=reads|writes))?([Rr]eads|[Ww]rites|Requests)(?: (\d{1,3}))?$/s;
+
+/** Ends a name that was generated from another journey's, or from a service's former name. */
+const generatedEnding = /: ((?:reads|writes)(?: \d{1,3})?)$/;
 
 /** Reads a stored name such as "Reads", "Users: writes 2", or "Cart from Users: reads". Null for any other name. */
 function readGeneratedName(design: JourneyTables, journey: Journey): Traffic | null {
@@ -108,20 +157,25 @@ function readGeneratedName(design: JourneyTables, journey: Journey): Traffic | n
   const traffic = { noun: noun.toLowerCase(), source: journey.source, number: Number(digits) };
   const client = nodeName(design, journey.source);
   if (owner === undefined || owner === client || owner === client.slice(0, limits.labelLength - 16)) return traffic;
-  const service = [...design.nodes.values()]
-    .map(recordName)
-    .find((name) => owner === name || owner.startsWith(`${name} from `));
-  return service === undefined ? null : { ...traffic, service };
+  const isOwner = (node: DesignNode): boolean =>
+    owner === recordName(node) || owner.startsWith(`${recordName(node)} from `);
+  const node = [...design.nodes.values()].find(isOwner);
+  if (node === undefined) return null;
+  // A journey that was moved to another client keeps its stored name.
+  return node.kind === "client" ? traffic : { ...traffic, service: recordName(node) };
 }
 
 function unusedWording(design: JourneyTables, traffic: Traffic, others: ReadonlyMap<string, Wording>): Wording {
-  const { noun, source, service, number = 1 } = traffic;
+  const wording = trafficWording(design, traffic);
+  const isTaken = [...others.values()].some(({ label }) => label === wording.label);
+  return isTaken ? unusedWording(design, { ...traffic, number: (traffic.number ?? 1) + 1 }, others) : wording;
+}
+
+function trafficWording(design: JourneyTables, { noun, source, service, number = 1 }: Traffic): Wording {
   const from = needsClientName(design, source) ? ` from ${nodeName(design, source)}` : "";
   const to = service === undefined ? "" : ` to ${service}`;
   const phrase = `${noun}${number === 1 ? "" : ` ${number}`}${from}${to}`;
   const label = capitalize(phrase);
-  const isTaken = [...others.values()].some((other) => other.label === label);
-  if (isTaken) return unusedWording(design, { ...traffic, number: number + 1 }, others);
   // "Writes 2" only reads well as a name.
   return number === 1 ? { label, phrase, isPlural: true } : nameWording(label);
 }

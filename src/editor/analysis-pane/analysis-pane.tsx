@@ -1,7 +1,7 @@
 import { type ReactNode, Suspense, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { Design, Problem } from "#src/core/design/document.ts";
-import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { type AnalysisTab, analysisTabs, pageTitle, tabOfPage } from "#src/editor/session/pane-pages.ts";
 import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
@@ -150,7 +150,7 @@ function ProblemBanner({ design, problem }: { readonly design: Design; readonly 
 }
 
 function formatProblemLocation(design: Design, { table, id }: ProblemLocation): string {
-  if (table === "journeys") return journeyName(design, id);
+  if (table === "journeys") return journeyLabel(design, id);
   if (table === "nodes") return nodeName(design, id);
   const edge = design.edges.get(id);
   return edge === undefined ? id : connectionName(design, edge);

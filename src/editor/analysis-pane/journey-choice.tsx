@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -29,7 +29,7 @@ export function JourneyChoice({ design, report, journey }: JourneyViewProps) {
         label="Journey"
         hideLabel
         value={journey.id}
-        options={optionsById(choices, ({ id }) => journeyName(design, id))}
+        options={optionsById(choices, ({ id }) => journeyLabel(design, id))}
         onChange={(id) => selectJourney(session, id)}
       />
     </div>

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { SavedAnswers } from "#src/analysis/advice/questions/answer-saved.ts";
 import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { designName, journeyName, withDesignName } from "#src/core/design/names.ts";
+import { designName, journeyLabel, withDesignName } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
@@ -237,7 +237,7 @@ export function renderDiagramSvg(
     fitsColumn: image.hasLargeText,
     hasAllNumbers: showAllNumbers.isOn(),
     selection,
-    journey: shown?.path ? { ...shown, name: journeyName(design, shown.journeyId), path: shown.path } : null,
+    journey: shown?.path ? { ...shown, name: journeyLabel(design, shown.journeyId), path: shown.path } : null,
     logos: shownLogos(),
     withSource: selection === null,
     isSketch: !shouldShowMetrics(state),

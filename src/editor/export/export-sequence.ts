@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, recordName, withDesignName } from "#src/core/design/names.ts";
+import { journeyLabel, recordName, withDesignName } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -35,7 +35,7 @@ export function exportFileName(
   extension: string,
   proposalName?: string,
 ): string {
-  const subject = sequence ? journeyName(diagram, sequence.journey) : diagram.shown && recordName(diagram.shown.view);
+  const subject = sequence ? journeyLabel(diagram, sequence.journey) : diagram.shown && recordName(diagram.shown.view);
   return fileName(joinNonEmpty([diagram.name, proposalName, subject], " "), extension);
 }
 

@@ -2,7 +2,7 @@ import { Plus } from "lucide-react";
 import type { ReactElement } from "react";
 import { type ClientTotal, totalPerSecondOf, totalsOf } from "#src/core/design/commands/client-totals.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
-import { nodeName, recordName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -44,7 +44,7 @@ export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
         {journeys.map((journey) => (
           <li key={journey.id}>
             <button type="button" className={styles["link"]} translate="no" onClick={() => open(journey.id)}>
-              {recordName(journey)}
+              {journeyLabel(design, journey.id)}
             </button>
             <JourneyRateField journey={journey} />
           </li>

@@ -8,7 +8,7 @@ import type { Command, Design, DesignEdge, JsonValue } from "#src/core/design/do
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { connectionName, journeyLabel } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { amountHint, applyRate, rateFormOf } from "#src/editor/shared/journeys/edit-rate.ts";
@@ -98,7 +98,7 @@ export function JourneyDifferences({ design, edge }: Omit<EdgeTrafficProps, "for
     <section className={styles["section"]} aria-label="Journeys that differ">
       <h4>Journeys that differ</h4>
       {differences.map(([journeyId, value]) => {
-        const name = journeyName(design, journeyId);
+        const name = journeyLabel(design, journeyId);
         const label = `Reset ${name}`;
         return (
           <div key={journeyId} className={styles["journeyUse"]}>

@@ -3,7 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
-import { designName, journeyName } from "#src/core/design/names.ts";
+import { designName, journeyLabel } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { openTableSource } from "#src/editor/shared/data-model/show-table.ts";
@@ -30,7 +30,7 @@ export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX
   }
   if (inspected.type === "journey") {
     return (
-      <InspectorFrame key={inspected.id} title={journeyName(design, inspected.id)} subtitle="Journey">
+      <InspectorFrame key={inspected.id} title={journeyLabel(design, inspected.id)} subtitle="Journey">
         <JourneyInspector id={inspected.id} />
       </InspectorFrame>
     );

@@ -7,7 +7,7 @@ import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, recordName, toStoredJourneyName } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
@@ -49,7 +49,8 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
   const session = useSessionCommands();
   const editor = useJourneyEditor(stored);
   const { journey, change, write } = editor;
-  const { id, name = id, availabilityTarget } = journey;
+  const { id, availabilityTarget } = journey;
+  const name = journeyPhrase(design, id);
   const sources = [...withoutShapes(design).nodes.values()].filter(
     ({ kind }) => catalog.get(kind)?.isContainer === false,
   );
@@ -59,9 +60,11 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
         <FieldRow isWide>
           <TextField
             label="Name"
-            value={journey.name ?? ""}
+            value={journey.name === undefined ? "" : journeyLabel(design, id)}
             placeholder={id}
-            onCommit={(text) => write("name", { name: text.trim() === "" ? undefined : text })}
+            onCommit={(text) =>
+              write("name", { name: text.trim() === "" ? undefined : toStoredJourneyName(design, journey, text) })
+            }
           />
         </FieldRow>
         <FieldRow>
@@ -155,7 +158,8 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
 
 function RateRow({ design, editor: { journey, write } }: { readonly design: Design; readonly editor: JourneyEditor }) {
   const { run } = useSessionCommands();
-  const { id, name = id, ratePerSecond = null } = journey;
+  const { id, ratePerSecond = null } = journey;
+  const name = journeyPhrase(design, id);
   const isRecorded = journey.arrivals?.pattern === "trace";
   const range = journey.ranges?.ratePerSecond;
   const rangeEditor = (

@@ -9,7 +9,7 @@ import { rateLimitMetrics } from "#src/analysis/metrics/definitions/rate-limit-m
 import { retryMetrics } from "#src/analysis/metrics/definitions/retry-metrics.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -119,9 +119,9 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
 function QuotaMetricList({ id, row }: { readonly id: string; readonly row: QuotaReport }) {
   const { journey } = row;
   const keys = ["refusedShare", "refusedPerSecond", "usersOver"] as const;
-  const name = useSession(({ design }) => journeyName(design, journey));
+  const name = useSession(({ design }) => journeyLabel(design, journey));
   return (
-    <MetricGroup title={`Per-user rate limit for ${name}`}>
+    <MetricGroup title={`Per-user rate limit: ${name}`}>
       {metricEntries(quotaMetrics, row, name, keys, { of: "quota", id, journey })}
     </MetricGroup>
   );

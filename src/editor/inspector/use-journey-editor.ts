@@ -1,6 +1,6 @@
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useRejectedEdit } from "./use-rejected-edit.ts";
 
@@ -19,10 +19,10 @@ export interface JourneyEditor {
 }
 
 export function useJourneyEditor(stored: Journey): JourneyEditor {
-  const { run } = useSessionCommands();
+  const { run, getDesign } = useSessionCommands();
   const { rejectedEdit, attempt, revert } = useRejectedEdit<Journey>(stored);
   const journey = rejectedEdit?.value ?? stored;
-  const labelOf = (field: string): string => `Change ${field} of ${recordName(stored)}`;
+  const labelOf = (field: string): string => `Change ${field} of ${journeyPhrase(getDesign(), stored.id)}`;
   return {
     journey,
     rejection: rejectedEdit?.reason ?? null,

@@ -4,7 +4,7 @@ import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { ownField } from "#src/core/design/json-value.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
@@ -48,7 +48,7 @@ export function WorkByJourney({ edge }: { readonly edge: DesignEdge }): JSX.Elem
         <FieldScope key={id} value={`${edge.id} work ${id}`}>
           <FieldRow>
             <NumberField
-              label={`Work for ${journeyName(design, id)}`}
+              label={`Work for ${journeyLabel(design, id)}`}
               value={ownField(work, id) ?? null}
               placeholder="1"
               min={1e-6}

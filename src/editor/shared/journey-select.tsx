@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 
@@ -15,7 +15,11 @@ interface JourneySelectProps {
 export function JourneySelect({ design, value, onChange, hideLabel = false }: JourneySelectProps): ReactNode {
   const { journey = "", ...effect } = value;
   if (design.journeys.size < 2 && journey === "") return null;
-  const options = optionsById(design.journeys.values(), ({ id }) => `on ${journeyName(design, id)}`, "on all journeys");
+  const options = optionsById(
+    design.journeys.values(),
+    ({ id }) => `on ${journeyPhrase(design, id)}`,
+    "on all journeys",
+  );
   return (
     <SelectField
       label="Journey"

@@ -1,5 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyLabel, recordName } from "#src/core/design/names.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { Cursor } from "./cursor.ts";
@@ -36,7 +36,7 @@ const exactHeader = new RegExp(
 );
 const afterSource = new RegExp(String.raw`,(?:${json}|(?![-~=.]{1,3}>|${commentMark})[^{};#\r\n]){0,800}`, "y");
 
-export interface HeaderContext extends Pick<Design, "journeys"> {
+export interface HeaderContext extends Pick<Design, "journeys" | "nodes"> {
   /** True if the design or the text has an entity. */
   readonly hasEntities: boolean;
 }
@@ -67,7 +67,9 @@ function takePlainHeader(cursor: Cursor, warnings: ParseWarning[], design: Heade
   const valuesFrom = (found.indices?.[3]?.[0] ?? 0) + split.name.length;
   const { uses, items } = takeHeaderUses(valueText, valuesFrom, split.items);
   const { values, problems } = toHeaderValues(items, at);
-  const name = `${takeQuoted(new Cursor(quoted)) ?? ""}${split.name}`.trim();
+  const typedName = `${takeQuoted(new Cursor(quoted)) ?? ""}${split.name}`.trim();
+  // A block under a new name adds a journey, even if another journey has that label.
+  const name = brace === undefined ? storedNameOf(design, typedName) : typedName;
   const isNew = journeysNamed(design, name).length === 0;
   const hasLoad = (values.ratePerSecond ?? values.users) !== undefined;
   // Without a block, "journey planner x4" is a component.
@@ -84,6 +86,16 @@ function takePlainHeader(cursor: Cursor, warnings: ParseWarning[], design: Heade
   warnings.push(...problems);
   cursor.offset += whole.length;
   return { ...values, name, ...(uses.length > 0 && { uses }) };
+}
+
+/** Resolves a label such as "Reads" to its journey's name, such as "Users: reads". Other text is unchanged. */
+function storedNameOf(design: HeaderContext, typed: string): string {
+  if (journeysNamed(design, typed).length > 0) return typed;
+  const wanted = normalizeForSearch(typed);
+  const labeled = [...design.journeys.values()].find(
+    ({ id }) => normalizeForSearch(journeyLabel(design, id)) === wanted,
+  );
+  return labeled === undefined ? typed : recordName(labeled);
 }
 
 function noteNoEntities({ at, name }: EntityMention): ParseWarning {

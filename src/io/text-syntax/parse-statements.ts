@@ -20,11 +20,11 @@ export function parseStatements(
 ): ParsedText {
   const { declarations, rest } = parseDeclarations(text);
   const hasEntities = Boolean(design?.entities.size || choices.holdings?.size || declarations?.holdings.length);
-  const { journeys: existing = new Map() } = design ?? {};
-  if (declarations === undefined) return read(cursor, { journeys: existing, hasEntities }, choices, design);
+  const { journeys: existing = new Map(), nodes = new Map() } = design ?? {};
+  if (declarations === undefined) return read(cursor, { journeys: existing, nodes, hasEntities }, choices, design);
   const named = declarations.statements.filter(({ subject }) => subject === "journeys");
   const journeys = named.map(({ names: [id = ""] }) => ({ id, source: "" }));
-  const known = { journeys: indexById([...existing.values(), ...journeys]), hasEntities };
+  const known = { journeys: indexById([...existing.values(), ...journeys]), nodes, hasEntities };
   return { ...read(new Cursor(rest), known, choices, design), declarations };
 }
 

@@ -10,7 +10,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { nodeName, recordName } from "#src/core/design/names.ts";
+import { journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { definedFields, getOrCreate, groupBy, indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { Hop } from "./connect-hops.ts";
@@ -200,7 +200,7 @@ export class JourneyPlanner {
       if (caller === undefined) continue;
       const name = nodeName(inferred, caller);
       const mention = this.#parsed.nodes[this.#ids.indexOf(caller, block.sourceIndex)];
-      const message = `${recordName(journey)} never reaches ${name}.`;
+      const message = `${journeyWithVerb(inferred, journey.id, "never reaches", "never reach")} ${name}.`;
       return { code: "not-allowed", at: (mention ?? block).at, message, expected: `a call to ${name} in this block` };
     }
     for (const { problem, journey, entry, call } of routeProblems(inferred, [

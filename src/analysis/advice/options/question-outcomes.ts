@@ -14,7 +14,7 @@ import { searchFailurePairs } from "#src/analysis/what-if/combinations/search-fa
 import { questionOf, savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -91,7 +91,7 @@ function timedCell(design: Design, { impact, outcome }: WhatIfAnswer, isCounted:
   const { recoveryMs, journeys, failedRequests, lostMessages, deadLetters } = known;
   const status = outcome === "bad" ? "bad" : "good";
   if (recoveryMs === null) return { text: "Never recovers", status };
-  const down = journeys.filter(({ isDown }) => isDown).map(({ id }) => journeyName(design, id));
+  const down = journeys.filter(({ isDown }) => isDown).map(({ id }) => journeyLabel(design, id));
   if (down.length > 0) return { text: "Down", note: formatNameList(down, 2), status };
   const recovery = recoveryMs >= 1000 ? `Recovers in ${duration(recoveryMs)}` : undefined;
   // Recovery with assumed capacity would look faster than that of a design that has only its own.

@@ -12,7 +12,7 @@ import { soleFailureRates } from "#src/analysis/what-if/sole-failure-rates.ts";
 import { waitsFor } from "#src/analysis/what-if/waits-for.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
@@ -178,7 +178,7 @@ function describeHarm(state: SolvedState, failure: HarmfulFailure): string {
     ...(saturated.length > 0 ? [`saturates ${formatNameList(saturated, 2)}`] : []),
     ...errors,
     ...(errors.length === 0 && saturated.length === 0
-      ? [`misses the latency SLO of ${journeyName(design, first.id)}`]
+      ? [`misses the latency SLO of ${journeyPhrase(design, first.id)}`]
       : []),
   ]);
 }
@@ -195,7 +195,7 @@ function describeShare({ design }: SolvedState, failure: HarmfulFailure, of: "fa
   const total = `${verb} ${percentOf(failure)} of requests`;
   if (unique(affected.map(percentOf)).length === 1 && affected.length === busyJourneyIds(design).length) return [total];
   const named = joinWithAnd(
-    affected.slice(0, maxListedJourneys).map((each) => `${percentOf(each)} of ${journeyName(design, each.id)}`),
+    affected.slice(0, maxListedJourneys).map((each) => `${percentOf(each)} of ${journeyPhrase(design, each.id)}`),
   );
   return [affected.length > maxListedJourneys ? `${total} (including ${named})` : `${verb} ${named}`];
 }

@@ -12,7 +12,7 @@ import { describeDataLoss, describeFallbacks, describeZoneLosses } from "#src/an
 import { withWarmUp } from "#src/analysis/what-if/saved-questions.ts";
 import { assessEffects } from "#src/analysis/what-if/what-if.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { isDown, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
@@ -134,7 +134,7 @@ function listsOf(
       "Failed requests",
       failing.map((each) => {
         const shares = isDown(each.after) ? " (down)" : ` (${formatOutcome(each.after)})`;
-        return `${journeyName(design, each.id)}: ${count(failedCountOf(each))}${showsCounts ? "" : shares}`;
+        return `${journeyLabel(design, each.id)}: ${count(failedCountOf(each))}${showsCounts ? "" : shares}`;
       }),
     ),
     ...list(

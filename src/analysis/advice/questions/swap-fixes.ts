@@ -5,7 +5,7 @@ import { findExceededLimit, toleratedErrorRate } from "#src/analysis/risks/excee
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/analysis/what-if/variant.ts";
 import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyRequests, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
@@ -42,7 +42,7 @@ export function findTightTimeout(before: AnalysisReport, swapped: SolvedState, t
   const variant = calls.length === 0 ? null : evaluateVariant(swapped, { edits: [edit] }, report.load);
   if (variant === null || addedErrors(variant.report(), id) > toleratedErrorRate) return null;
   if (findExceededLimit(design, { before: report, after: variant.report() }) !== null) return null;
-  const problem = `${formatShare(addedErrors(report, id))} of ${journeyName(design, id)} requests time out`;
+  const problem = `${formatShare(addedErrors(report, id))} of ${journeyRequests(design, id)} time out`;
   const title = `Raise the timeout for ${nodeName(design, target)} to ${formatDurationMs(timeoutMs)}`;
   const price = formatActionCost(addedCost(variant.design, [edit], report.cost, variant.report().cost));
   return { problem, variant, fix: { node: target, title, detail: `Otherwise, ${problem}. ${price}.`, edit } };

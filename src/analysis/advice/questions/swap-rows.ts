@@ -11,7 +11,7 @@ import {
 import { formatNodeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -124,10 +124,10 @@ export function mainChange(swap: SolvedSwap): { readonly text: string; readonly 
   const stalled = swap.before.report.journeys.find(
     (old) => !isBacklogged(old.outcome) && isBacklogged(itemById(swap.after.report.journeys, old.id)?.outcome ?? null),
   );
-  if (stalled) return { text: `overloads ${journeyName(swap.before.design, stalled.id)}`, isWorse: true };
+  if (stalled) return { text: `overloads ${journeyPhrase(swap.before.design, stalled.id)}`, isWorse: true };
   const metrics = [
     ["max throughput", readThroughput],
-    [`the p99 of ${journeyName(swap.before.design, id)}`, readLatency(id)],
+    [`the p99 of ${journeyPhrase(swap.before.design, id)}`, readLatency(id)],
   ] as const;
   for (const [name, read] of metrics) {
     const [[from, old], [to, next]] = [read(swap.before), read(swap.after)];

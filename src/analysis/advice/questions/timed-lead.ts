@@ -13,7 +13,7 @@ import { addedFailuresPerSecond, isWorse } from "#src/analysis/what-if/outcome-c
 import { waitsFor } from "#src/analysis/what-if/waits-for.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyClause, journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
@@ -180,11 +180,11 @@ function slowdownOf(state: SolvedState, timed: RowImpact): string | null {
   if ((p99Ms ?? maxRequestWaitMs) >= 2 * beforeMs) {
     const change = p99Ms === null ? `exceeds ${duration(maxRequestWaitMs)}` : `rises to ${formatLatency(p99Ms)}`;
     const target = slo ? ` (SLO: ${formatDurationMs(slo.ms)})` : "";
-    return `the p99 of ${journeyName(design, id)} ${change}${target}`;
+    return `the p99 of ${journeyPhrase(design, id)} ${change}${target}`;
   }
   if (impact.failedRequests > 1) return null;
   const missed = report.journeys.find(({ id, targets }) =>
     targets.some(({ met }, index) => met && itemById(settled.report().journeys, id)?.targets[index]?.met === false),
   );
-  return missed === undefined ? null : `${journeyName(design, missed.id)} misses its latency SLO`;
+  return missed === undefined ? null : `${journeyClause(design, missed.id, "misses its", "miss their")} latency SLO`;
 }

@@ -4,7 +4,7 @@ import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
@@ -112,7 +112,7 @@ export function timedRows(
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
       },
     ),
-    subject: journeyName(state.design, before.id),
+    subject: journeyLabel(state.design, before.id),
   };
   const shareRow = (label: string, key: "failed" | "slow"): AnswerRow => {
     const now = sharesOf(result.impact.before)[key];

@@ -11,7 +11,7 @@ import {
 } from "#src/analysis/metrics/steps/sequence-steps.ts";
 import { callLabel, routeLabel } from "#src/analysis/metrics/text/call-label.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
@@ -226,7 +226,7 @@ function labelOf(
   const labels = [
     ...hops.map(({ call }) => routeLabel(design, journey, call)),
     ...hops.map(({ call }) => design.edges.get(call.edge)?.name).reverse(),
-    items.length === 1 && items[0] === hops[0]?.call ? journeyName(design, journey) : "",
+    items.length === 1 && items[0] === hops[0]?.call ? journeyLabel(design, journey) : "",
   ];
   return labels.find(Boolean) ?? callLabel(design, journey, { ...last.call, caller, callIndex: null });
 }

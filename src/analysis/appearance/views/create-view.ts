@@ -2,7 +2,7 @@ import type { Design, Scenario } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { journeyName, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
+import { journeyLabel, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
 import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
@@ -32,7 +32,7 @@ export function neighborsSubject(design: Design, ids: readonly string[]): ViewSu
 }
 
 export function journeySubject(design: Design, journey: string): ViewSubject {
-  return { name: journeyName(design, journey), journey };
+  return { name: journeyLabel(design, journey), journey };
 }
 
 /** The collapsed groups inside it stay collapsed, so that users drill down one level at a time. */

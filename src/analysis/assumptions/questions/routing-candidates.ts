@@ -3,7 +3,7 @@ import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design
 import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { DesignEdge, Journey } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { idsOf, maxOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -65,7 +65,7 @@ export function routingCandidates(
     ];
   }
   return journeys.flatMap((journey): Candidate | readonly [] => {
-    const { id, source, operation = "read", route } = journey;
+    const { id, source, route } = journey;
     const used = usedBy(journey);
     // A typed path excludes the router's other targets.
     const possible = open.filter((edge) => used.includes(edge) || edge.guessed?.["calls"] !== "path");
@@ -79,11 +79,10 @@ export function routingCandidates(
     const isSplit = used.length > 1;
     const others = (isSplit ? used : possible.filter((edge) => edge !== used[0])).slice(0, 3);
     const even = withShares(used, Array(used.length).fill(1 / used.length));
-    const traffic = isNamed(journey) ? journeyName(design, id) : `${operation}s from ${nodeName(design, source)}`;
     return {
       id: `journey:${router}:${id}`,
       type: "journey",
-      question: `Which service handles ${traffic}?`,
+      question: `Which service handles ${journeyPhrase(design, id)}?`,
       reason: `This journey has no route, so Plimsoll ${isSplit ? "split it" : "guessed from the names and labels"}.`,
       ...subjects,
       options: [

@@ -1,11 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, recordName } from "#src/core/design/names.ts";
+import { journeyWithVerb, listJourneysWithVerb, recordName } from "#src/core/design/names.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { accessesOf } from "#src/core/results/entity-accesses.ts";
 import type { EntityAccess, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
 import { descending, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatBytes, formatDays, formatRateOf } from "#src/core/util/format.ts";
+import { capitalize, formatBytes, formatDays, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Guarantee } from "./product-facts.ts";
 
@@ -56,8 +56,8 @@ export function storeNeeds(design: Design, report: Pick<AnalysisReport, "data">,
 function queryNeeds(design: Design, { name, reading }: HeldEntity): readonly StoreNeed[] {
   const byField = [...groupBy(reading, ({ by }) => by)].sort(descending(([, reads]) => rateOf(reads)));
   return byField.map(([field, reads], index) => {
-    const journeys = unique(reads.map(({ journey }) => journeyName(design, journey)));
-    const subject = `${joinWithAnd(journeys)} ${journeys.length === 1 ? "reads" : "read"}`;
+    const journeys = unique(reads.map(({ journey }) => journey));
+    const subject = capitalize(listJourneysWithVerb(design, journeys, "looks up", "look up"));
     const reason = `${subject} ${name} by ${field ?? "its key"} (${formatRateOf(rateOf(reads), "reads")})`;
     return index === 0 ? { answer: "queries.key", reason } : { answer: "queries.fields", reason, guarantee: "adHoc" };
   });
@@ -77,7 +77,7 @@ function consistencyNeeds(design: Design, held: readonly HeldEntity[]): readonly
     .map(({ journey }) => ({ journey, consistency: design.journeys.get(journey)?.consistency }));
   const demanding = consistencies.find(({ consistency }) => consistency === "strong");
   if (demanding !== undefined) {
-    const reason = `${journeyName(design, demanding.journey)} requires strong consistency`;
+    const reason = `${journeyWithVerb(design, demanding.journey, "requires", "require")} strong consistency`;
     return [{ answer: "consistency.linearizable", reason, guarantee: "strongReads" }];
   }
   // A journey without a consistency doesn't say that it needs no transactions.

@@ -1,4 +1,4 @@
-import { recordName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import { describeEdgeCalls, nameOf } from "../resolve/display-names.ts";
 import {
@@ -56,10 +56,10 @@ function arrivalGaps({ compiled, solution }: GapContext, busy: ReturnType<typeof
     const pattern = journey.arrivals?.pattern;
     const hasBursts = compiled.model.journeys[index]?.bursts !== undefined;
     if (!hasBursts && pattern !== "deterministic" && pattern !== "trace") return [];
-    const name = recordName(journey);
+    const name = journeyPhrase(compiled.resolved.design, journey.id);
     const queues = busy.filter(({ node }) => solution.journeys[index]?.breakdown.some((row) => row.node === node));
     if (pattern === "deterministic" || pattern === "trace") {
-      const warnings = [randomArrivalsWarning(journey, pattern)];
+      const warnings = [randomArrivalsWarning(name, pattern)];
       return queues.map(({ node, share }) => ({
         node,
         error: share,

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Omission } from "#src/core/results/omission.ts";
 import { keyBy } from "#src/core/util/collections.ts";
@@ -33,7 +33,7 @@ export function formatOmissions(design: Design, omitted: readonly Omission[]): s
   const items = Object.entries(labels).flatMap(([what, label]) => {
     const matching = omitted.filter((omission) => omission.what === what);
     const names = matching.flatMap(({ journey, node }) =>
-      journey !== undefined ? journeyName(design, journey) : node !== undefined ? nodeName(design, node) : [],
+      journey !== undefined ? journeyLabel(design, journey) : node !== undefined ? nodeName(design, node) : [],
     );
     if (matching.length === 0) return [];
     if (names.length < matching.length) return label;

@@ -1,7 +1,7 @@
 import type { MetricTiles } from "#src/analysis/metrics/metric-tile.ts";
 import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 
@@ -21,7 +21,7 @@ export function describeGuessedRoutes(design: Design, { verdict }: Pick<Analysis
   const handledBy = id === undefined ? null : handledByOf(design, id);
   if (id === undefined || handledBy === null) return "";
   if (others.length > 0) return `The SLO results of ${others.length + 1} journeys use guessed routes.`;
-  return `The SLO result of ${journeyName(design, id)} uses a guessed route to ${formatHandlers(handledBy)}.`;
+  return `The SLO result of ${journeyPhrase(design, id)} uses a guessed route to ${formatHandlers(handledBy)}.`;
 }
 
 /** Removes the check mark from a tile whose journey meets its SLO only on a guessed route. */

@@ -11,7 +11,7 @@ import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { checkRule, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord, ownField } from "#src/core/design/json-value.ts";
-import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { connectionName, journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import {
   type FollowedKey,
   followedKeys,
@@ -20,6 +20,7 @@ import {
   type RouteEntry,
 } from "#src/core/design/route.ts";
 import { excluding, sumBy, unique } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -75,9 +76,11 @@ export const setJourneyCall: Command<SetJourneyCallArgs> = (design, { rate, ...a
   if (!design.journeys.has(journeyId)) return rejectUnknownId("journeys", journeyId);
   if (rate === undefined) return resetCall(design, at);
   const refuse = (message: string): CommandResult => rejectRouteEdit(design, journeyId, message);
-  const journey = journeyName(design, journeyId);
+  const journey = journeyPhrase(design, journeyId);
   if (!reachedBy(design, journeyId).has(edge.source))
-    return refuse(`${journey} doesn't reach ${nodeName(design, edge.source)}. Deselect it to change the connection.`);
+    return refuse(
+      `${journeyWithVerb(design, journeyId, "doesn't", "don't")} reach ${nodeName(design, edge.source)}. Deselect the journey to change the connection.`,
+    );
   // The connection's rate would rescale any amount but 0.
   if (edge.settings?.["ratePerSecond"] !== undefined && !Object.values(rate).includes(0))
     return refuse(`${connectionName(design, edge)} has one rate for all journeys. Deselect ${journey} to change it.`);
@@ -87,7 +90,7 @@ export const setJourneyCall: Command<SetJourneyCallArgs> = (design, { rate, ...a
   const count = rate.perSecond / rateAddedBy(design, at, 1);
   const calls = count >= 1 ? count : rate.perSecond / (4 * rateAddedBy(design, at, 0.25));
   if (Number.isFinite(calls)) return setJourneyCall(design, { ...at, rate: { calls: roundToDigits(calls, 6) } });
-  return refuse(`${journey} can't make this call at that rate. Change the journey's rate in the table.`);
+  return refuse(`${capitalize(journey)} can't make this call at that rate. Change the journey's rate in the table.`);
 };
 
 /** Returns the calls per second that a connection gains if a journey's count doubles. */
@@ -113,7 +116,7 @@ function setCount(design: Design, at: JourneyCall, count: number): CommandResult
   const cannotHold = count === 0 ? hasCopy : count < 1 && takesAll;
   if (target !== undefined && cannotHold) {
     const reason = count === 0 ? "has copies that share" : "is the only target of";
-    const cause = `${nodeName(design, edge.target)} ${reason} ${journeyName(design, journeyId)}`;
+    const cause = `${nodeName(design, edge.target)} ${reason} ${journeyPhrase(design, journeyId)}`;
     return rejectRouteEdit(design, journeyId, `${cause}. Deselect the journey to change the connection.`);
   }
   const all = own === undefined ? [...list.calls, { edge: edge.id }] : list.calls;

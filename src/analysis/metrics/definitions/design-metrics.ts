@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { type Accuracy, approximation } from "#src/core/engine/model/accuracy.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
@@ -95,7 +95,7 @@ export const designMetrics = {
     },
     formula: "(errors + timeouts + requests above an overloaded component's capacity) / all requests",
     breakdown: ({ journeys }, { design }) =>
-      journeys.map((journey) => [journeyName(design, journey.id), formatOutcome(journey.outcome)]),
+      journeys.map((journey) => [journeyLabel(design, journey.id), formatOutcome(journey.outcome)]),
     exactness: approximation("Flow balance, with all components up", "Clients that give up and retry can fail more"),
   },
 } satisfies MetricDefinitions<AnalysisReport>;

@@ -1,7 +1,7 @@
 import { withGuessedMachines } from "#src/analysis/compile/guess-machines.ts";
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import type { Design, Priority } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeNames } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport } from "#src/core/results/data-store-report.ts";
@@ -88,7 +88,7 @@ const wholeDesign = (): Subject => ({});
 const nodeOrDesign = (context: ExplanationContext, { id }: ByOptionalId) =>
   id === null ? {} : nodeSubject(context, { id });
 const journeyOrAll = ({ design }: ExplanationContext, { id }: ByOptionalId): Subject => ({
-  name: id === null ? "All journeys" : journeyName(design, id),
+  name: id === null ? "All journeys" : journeyLabel(design, id),
 });
 
 const findNode = ({ nodes }: AnalysisReport, { id }: ById) => itemById(nodes, id);
@@ -177,7 +177,7 @@ const families = {
     nodeSubject,
     (report, key: ById & { journey: string }) =>
       findNode(report, key)?.quotas?.find(({ journey }) => journey === key.journey),
-    (design, { journey }) => journeyName(design, journey),
+    (design, { journey }) => journeyLabel(design, journey),
   ),
 
   journey: family(journeyMetrics, journeySubject, findJourney),
@@ -191,7 +191,7 @@ const families = {
     hopMetrics,
     (context, key: { journey: string; node: string }) => nodeSubject(context, { id: key.node }),
     ({ journeys }, { journey, node }) => byNode(itemById(journeys, journey)?.breakdown, node),
-    (design, { journey }) => journeyName(design, journey),
+    (design, { journey }) => journeyLabel(design, journey),
   ),
   /** `id` is a store or cache. If `entity` is null, the metric covers all of its writes. */
   staleness: family(stalenessMetrics, nodeSubject, ({ data }, { id, entity }: ById & { entity: string | null }) => {

@@ -2,7 +2,7 @@ import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { replicationEdge } from "#src/analysis/compile/resolve/replica-sets.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { settingsByJourney } from "#src/core/design/edge-settings.ts";
-import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -68,7 +68,7 @@ export function journeySubject({ design, report }: ExplanationContext, { id }: B
         source: isRecorded ? "this design's traffic trace" : isDefault ? "derived from the requirements" : setInDesign,
         isDefault,
       };
-  return { name: journeyName(design, id), assumptions: [traffic] };
+  return { name: journeyLabel(design, id), assumptions: [traffic] };
 }
 
 /** The limits of a design depend on its bottleneck's settings. */

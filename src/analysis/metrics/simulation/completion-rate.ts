@@ -6,7 +6,7 @@ import {
 } from "#src/analysis/compile/simulation/measured-outcome.ts";
 import { toleratedShortfall } from "#src/analysis/compile/simulation/run-totals.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { SeriesPoint, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -148,7 +148,7 @@ function describeCompletion(design: Design, { total, journeys }: RunCompletion):
   if (affected.length === 0) return `${rates}.`;
   const names = affected
     .slice(0, maxNamedJourneys)
-    .map(({ id, fraction }) => `${journeyName(design, id)} (${formatPercent(fraction)} completed)`);
+    .map(({ id, fraction }) => `${journeyLabel(design, id)} (${formatPercent(fraction)} completed)`);
   const more = affected.length > names.length ? `, and ${affected.length - names.length} more` : "";
   return `${rates}. Affected journeys: ${names.join(", ")}${more}.`;
 }

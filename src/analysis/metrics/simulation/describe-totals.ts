@@ -1,6 +1,6 @@
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import type { RunTotals, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
@@ -49,7 +49,7 @@ export function describeTotals(
     .map((journey): Fact => {
       const down = journey.downSeconds > 0 ? `, down for ${formatSeconds(journey.downSeconds)}` : "";
       return [
-        journeyName(design, journey.id),
+        journeyLabel(design, journey.id),
         `${formatWhole(journey.failedRequests)} failed (${formatFailed(journey)})${down}`,
       ];
     });

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDays, formatDurationMs } from "#src/core/util/format.ts";
@@ -39,7 +39,7 @@ function consistencySummary(design: Design, { journeys }: DataReport): string {
   const unchecked = strict.filter(
     ({ staleness }) => staleness.type === "not-checked" && staleness.cause !== "no-writer",
   );
-  const unknown = unchecked.flatMap(({ id, stalestNode }) => (stalestNode === null ? [] : journeyName(design, id)));
+  const unknown = unchecked.flatMap(({ id, stalestNode }) => (stalestNode === null ? [] : journeyPhrase(design, id)));
   if (unknown.length === 0) return "All journeys meet their consistency requirements";
   return `Staleness isn't checked for ${summarizeNames(unknown)}`;
 }
@@ -47,7 +47,7 @@ function consistencySummary(design: Design, { journeys }: DataReport): string {
 function stalenessWarnings(design: Design, { journeys }: DataReport): readonly string[] {
   const behind = journeys.filter(({ staleness }) => staleness.type === "unbounded" && staleness.cause !== "no-expiry");
   if (behind.length === 0) return [];
-  return [`Staleness is unbounded for ${summarizeNames(behind.map(({ id }) => journeyName(design, id)))}`];
+  return [`Staleness is unbounded for ${summarizeNames(behind.map(({ id }) => journeyPhrase(design, id)))}`];
 }
 
 function consistencyWarnings({ journeys }: DataReport): readonly string[] {

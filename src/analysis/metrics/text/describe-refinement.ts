@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber } from "#src/core/util/format.ts";
@@ -30,8 +30,10 @@ export function describeRefinement(design: Design, { journeys, nodes }: Analysis
   return [
     ...journeys
       .filter(({ exactness }) => isEstimate(exactness))
-      .map(({ id, exactness }) => describeEstimate(exactness, `The result for ${journeyName(design, id)}`)),
-    ...simulated.map(({ id, exactness }) => describeSimulated(exactness, `The latency of ${journeyName(design, id)}`)),
+      .map(({ id, exactness }) => describeEstimate(exactness, `The result for ${journeyPhrase(design, id)}`)),
+    ...simulated.map(({ id, exactness }) =>
+      describeSimulated(exactness, `The latency of ${journeyPhrase(design, id)}`),
+    ),
     ...nodes
       .filter(({ id, exactness }) => exactness.kind === "simulated" && !explained.has(id))
       .map(({ id, exactness }) => describeSimulated(exactness, `The queueing at ${nodeName(design, id)}`)),

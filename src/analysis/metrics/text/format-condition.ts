@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 
@@ -19,7 +19,7 @@ export function formatConditionOverrides(
   const overrides = Object.entries(conditionByJourney);
   return unique(overrides.map(([, condition]) => condition)).map((condition) => {
     const names = overrides.flatMap(([id, journeyCondition]) =>
-      journeyCondition === condition ? [journeyName(design, id)] : [],
+      journeyCondition === condition ? [journeyPhrase(design, id)] : [],
     );
     const journeys = names.length > maxNamedJourneys ? `${names.length} journeys` : names.join(" and ");
     return `${withCacheName(design, condition)} for ${journeys}`;

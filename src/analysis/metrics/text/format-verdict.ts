@@ -1,7 +1,14 @@
 import { hasSteadyState, isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { connectionName, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import {
+  connectionName,
+  journeyPhrase,
+  journeyRequests,
+  journeyWithVerb,
+  nodeName,
+  nodeNames,
+} from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isThrottled } from "#src/core/results/loads-report.ts";
@@ -82,7 +89,7 @@ export function formatSloValues(result: SloResult): { readonly target: string; r
 export function formatSlo(design: Design, slo: SloResult): string {
   const { target, actual } = formatSloValues(slo);
   if (slo.type === "budget") return `${sloMetric(slo)} is ${actual} (budget: ${target})`;
-  const subject = `${sloMetric(slo)} of ${journeyName(design, slo.journey)}`;
+  const subject = `${sloMetric(slo)} of ${journeyPhrase(design, slo.journey)}`;
   if (isMissedByErrors(slo)) return `${subject} misses its SLO because ${formatShare(slo.errorRate)} of requests fail`;
   if (slo.type === "availability" && slo.outcome !== undefined)
     return `${subject} misses its SLO because ${describeOutcome(slo.outcome)}`;
@@ -243,7 +250,7 @@ function formatSymptom(design: Design, report: HeadlineReport, startsSentence: b
   }
   if (!verdict.overloaded || sloBeforeOverloads(design, report) !== undefined) {
     if (verdict.failing !== undefined && missedSlos(verdict).length === 0)
-      return `${journeyName(design, verdict.failing.journey)} has an error rate of ${formatShare(verdict.failing.errorRate)}`;
+      return `${journeyWithVerb(design, verdict.failing.journey, "has", "have")} an error rate of ${formatShare(verdict.failing.errorRate)}`;
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
     if (worst === undefined) return null;
     const text = formatSlo(design, worst);
@@ -259,8 +266,9 @@ function formatSymptom(design: Design, report: HeadlineReport, startsSentence: b
     return `${subject.name} ${subject.count === 1 ? "is" : "are"} saturated${basis}`;
   }
   const { id = "", outcome = null } = journeys.find((journey) => !hasSteadyState(journey)) ?? {};
-  if (outcome === null) return `${journeyName(design, id)} has no reliable result`;
-  return `${journeyName(design, id)} ${isBacklogged(outcome) ? "is overloaded" : "completes no requests"}`;
+  if (outcome === null) return `${journeyWithVerb(design, id, "has", "have")} no reliable result`;
+  if (isBacklogged(outcome)) return `${journeyWithVerb(design, id, "is", "are")} overloaded`;
+  return `No ${journeyRequests(design, id)} complete`;
 }
 
 /** Returns a phrase that names the cause and can follow "limited by". */
@@ -271,7 +279,7 @@ export function formatLimitCause(
   article = "the ",
 ): string {
   if (cause === "latency")
-    return journey === null ? "a latency SLO" : `${article}latency SLO of ${journeyName(design, journey)}`;
+    return journey === null ? "a latency SLO" : `${article}latency SLO of ${journeyPhrase(design, journey)}`;
   const { name, count } = node === null ? { name: "a component", count: 1 } : limitSubject(design, report, node);
   const limitBasis = itemById(report.nodes, node)?.limitBasis;
   if (cause === "saturation" && limitBasis !== undefined) return `${article}${limitNames[limitBasis]} of ${name}`;

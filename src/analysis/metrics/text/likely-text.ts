@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LikelyMetric, LikelyRange, LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -184,7 +184,7 @@ export function withLikelyRanges(
     // An "info" tile doesn't vouch for its SLO, for example because the route is a guess.
     if (!outlook || (tile.status === "info" && slo.type !== "budget")) return tile;
     const goal = slo.type === "budget" ? "budget" : "SLO";
-    const owner = slo.type === "budget" ? "" : ` of ${journeyName(design, slo.journey)}`;
+    const owner = slo.type === "budget" ? "" : ` of ${journeyPhrase(design, slo.journey)}`;
     return {
       ...tile,
       status: outlook === "at risk" && tile.status === "met" ? "near" : tile.status,
@@ -281,7 +281,7 @@ export function formatLikelyLines(
 ): readonly string[] {
   const tiles = withLikelyRanges(headlineTiles(design, report, null), design, report, likely);
   const ranges = Object.values(tiles).flatMap(({ label, metric, range }) => {
-    const owner = metric?.of === "journey" ? ` of ${journeyName(design, metric.id)}` : "";
+    const owner = metric?.of === "journey" ? ` of ${journeyPhrase(design, metric.id)}` : "";
     return range === undefined ? [] : `  ${label}${owner}: ${range}`;
   });
   const inputs = likely.inputs.slice(0, withAllInputs ? undefined : 1).map((input, index) => {

@@ -1,7 +1,7 @@
 import { missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
@@ -45,21 +45,21 @@ function describeViolation(design: Design, node: string, violation: PlanViolatio
         : `${subject} would run at ${actual} utilization, above the ${target} target`;
     }
     case "latency": {
-      const metric = `p${formatNumber(violation.percentile)} latency of ${journeyName(design, violation.journey)}`;
+      const metric = `p${formatNumber(violation.percentile)} latency of ${journeyPhrase(design, violation.journey)}`;
       if (violation.actualMs === null) return `${metric} would miss its SLO because requests fail`;
       return `${metric} would be ${formatLatency(violation.actualMs, [violation])}, above the ${formatDurationMs(violation.ms)} SLO`;
     }
     case "limit":
       return violation.description;
     case "availability":
-      if (violation.actual === 0) return `${journeyName(design, violation.journey)} would be overloaded`;
-      return `availability of ${journeyName(design, violation.journey)} would be ${formatPercent(violation.actual, { digits: 4 })}, below the ${formatPercent(violation.target, { digits: 4 })} SLO`;
+      if (violation.actual === 0) return `${journeyPhrase(design, violation.journey)} would be overloaded`;
+      return `availability of ${journeyPhrase(design, violation.journey)} would be ${formatPercent(violation.actual, { digits: 4 })}, below the ${formatPercent(violation.target, { digits: 4 })} SLO`;
   }
 }
 
 /** Formats the name of a latency SLO, such as "p99 of Checkout". */
 export function formatPlannedSlo(design: Design, { percentile, journey }: PlannedTarget): string {
-  return `p${formatNumber(percentile)} of ${journeyName(design, journey)}`;
+  return `p${formatNumber(percentile)} of ${journeyPhrase(design, journey)}`;
 }
 
 /** Explains why adding instances can't meet a latency SLO. Returns null if the SLO is met. */

@@ -11,7 +11,7 @@ import {
 import type { Resource } from "#src/analysis/remedies/usages.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyWithVerb, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { componentState } from "#src/core/results/component-state.ts";
@@ -107,7 +107,7 @@ export function formatStepTitle(step: ScalingStep): string {
     case "review-slo":
       if (bottleneck?.type === "retry-storm") return `Limit retries to ${nodeName(design, bottleneck.node)}`;
       return bottleneck !== null && "journey" in bottleneck
-        ? `Review the ${bottleneck.type} SLO of ${journeyName(design, bottleneck.journey)}`
+        ? `Review the ${bottleneck.type} SLO of ${journeyPhrase(design, bottleneck.journey)}`
         : "Review the SLOs";
     case "instances":
       return sizes.length === 0 ? "Keep today's design" : "Scale today's architecture";
@@ -279,7 +279,7 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     }
     case "latency": {
       const { node, journey, percentile, targetMs, actualMs } = bottleneck;
-      const metric = `p${formatNumber(percentile, { digits: 15 })} latency of ${journeyName(design, journey)}`;
+      const metric = `p${formatNumber(percentile, { digits: 15 })} latency of ${journeyPhrase(design, journey)}`;
       const [target, actual] = [formatDurationMs(targetMs), formatDurationMs(actualMs)];
       if (actualMs === null) return `${metric} misses the ${target} SLO because too many requests fail.`;
       const miss = actual === target ? "reaches" : `is ${formatLatency(actualMs, [{ ms: targetMs }])}, above`;
@@ -289,10 +289,10 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     case "availability": {
       const [target, actual] = [formatPercent(bottleneck.target), formatPercent(bottleneck.actual)];
       if (bottleneck.actual === 0)
-        return `${journeyName(design, bottleneck.journey)} misses its ${target} availability SLO because a component on its path is saturated or failing.`;
+        return `${journeyWithVerb(design, bottleneck.journey, "misses", "miss")} the ${target} availability SLO because a component on the path is saturated or failing.`;
       const miss = actual === target ? "falls just below" : `is ${actual}, below`;
       const causes = joinWithAnd(nodeNames(design, bottleneck.causes ?? []));
-      return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.${causes && ` The most downtime comes from ${causes}.`}`;
+      return `Availability of ${journeyPhrase(design, bottleneck.journey)} ${miss} the ${target} SLO.${causes && ` The most downtime comes from ${causes}.`}`;
     }
     case "retry-storm":
       return `Retries can keep ${nodeName(design, bottleneck.node)} overloaded after a burst (a retry storm).`;

@@ -1,6 +1,7 @@
 import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
 import type { DesignFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
+import { journeyWording } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -11,14 +12,16 @@ export function journeyFacts(
   report: AnalysisReport,
   totals?: DesignFacts,
 ): readonly JourneyFacts[] {
-  const { journeys } = analysis.compiled.resolved.design;
+  const { design } = analysis.compiled.resolved;
   const reads = indexById(report.data.journeys);
   return report.journeys.map((journey) => {
     const { id, outcome } = journey;
-    const definition = required(journeys.get(id), `journey "${id}"`);
+    const definition = required(design.journeys.get(id), `journey "${id}"`);
     const total = totals && itemById(totals.journeys, journeyIdOf(id));
+    const { phrase, isPlural } = journeyWording(design, id);
     return {
-      name: definition.name ?? id,
+      name: phrase,
+      isPlural,
       ...journey,
       total: total ?? journey,
       // An SLO also says how long the users of each row expect to wait, and how often it can fail.

@@ -12,7 +12,7 @@ import {
 import { timeoutFix } from "#src/core/component-api/rules/fixes.ts";
 import { callRateOf, isManaged, latencySloMsOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { allRequestsOf, formatNameList, listNames } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, formatNameList, listNames, withVerb } from "#src/core/component-api/rules/rule-helpers.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { findById, idsOf, maxBy, minBy, sumBy, unique } from "#src/core/util/collections.ts";
@@ -58,14 +58,14 @@ export const synchronousChain: StructuralRule = {
           nodes: nodes,
           at: [journey],
           budgetImpact: fails(minutesPerYear, allRequestsOf([journey])),
-          title: `${journey.name} fails if any of ${formatQuantity(nodes.length, "component")} fails`,
+          title: `${withVerb(journey, "fails", "fail")} if any of ${formatQuantity(nodes.length, "component")} fails`,
           evidence: {
             partsWaitedFor: nodes.length,
             availabilityTogether: combinedAvailability,
             availabilityOfWeakest: weakest.metrics.availability,
           },
           impact: `Their combined availability is ${formatAvailability(combinedAvailability)}. That's ${formatDowntimeAgainst(minutesPerYear, downtimeMinutes(target))}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs(downtimeMinutes(target) * 60_000)}.${describeLargestCause(journey, nameOf)}`,
-          detection: `The ${journey.name} error rate exceeds that of any single component.`,
+          detection: `The error rate of ${journey.name} exceeds that of any single component.`,
           response: "Skip nonessential calls and return a partial response.",
           prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",
         },

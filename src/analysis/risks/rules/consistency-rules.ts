@@ -3,14 +3,20 @@ import { readFreshData } from "#src/analysis/remedies/entity-remedies.ts";
 import { degrades, hangMinutesPerYear, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import type { JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { allRequestsOf, formatNameList, listNames, nodeFix } from "#src/core/component-api/rules/rule-helpers.ts";
+import {
+  allRequestsOf,
+  formatNameList,
+  listNames,
+  nodeFix,
+  withVerb,
+} from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { entityName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
 import { groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { capitalize, formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
@@ -107,7 +113,11 @@ export const consistencyMismatch: StructuralRule = {
       )
       .flatMap(({ id }) => staleReadOf(context, id) ?? [])
       .map((read) =>
-        describeStaleRead(context, read, `${read.journey.name} requires strong consistency but can read stale data`),
+        describeStaleRead(
+          context,
+          read,
+          `${withVerb(read.journey, "requires", "require")} strong consistency but can read stale data`,
+        ),
       );
     return [...findings, ...behindCopies];
   },
@@ -152,7 +162,7 @@ function unboundedReads(context: StructureContext, journey: JourneyFacts): reado
   return [...groupBy(reads, ({ staleness }) => staleness.node).values()].map((alike) => {
     const read = required(alike.find(({ node, staleness }) => node.id === staleness.node) ?? alike[0], "read");
     const { entity, node, staleness } = read;
-    const title = `${journey.name} can read ${entityName(entity)} data of any age from ${node.name}`;
+    const title = `${capitalize(journey.name)} can get ${entityName(entity)} data of any age from ${node.name}`;
     return {
       ...describeStaleRead(context, read, title),
       at: [journey, staleness.node],
@@ -198,8 +208,8 @@ function describeStaleRead(context: StructureContext, read: StaleRead, title: st
       readsPerSecond: journey.offeredPerSecond,
       stalenessMs: isBounded ? staleness.ms : null,
     },
-    impact: `It reads ${subject} ${node.name}${isBounded ? `, where data is ${age}: ` : ". "}${cause}.`,
-    detection: `${journey.name} returns data older than the record's latest write.`,
+    impact: `${journey.isPlural ? "They read" : "It reads"} ${subject} ${node.name}${isBounded ? `, where data is ${age}: ` : ". "}${cause}.`,
+    detection: `${withVerb(journey, "returns", "return")} data older than the record's latest write.`,
     response: "Send these reads to the store that gets the writes.",
     prevention: `Read from the store that gets the writes, or relax ${journey.name} to eventual consistency.`,
     ...freshReadFix(context, read),

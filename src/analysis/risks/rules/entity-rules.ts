@@ -13,7 +13,7 @@ import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { entityName } from "#src/core/design/names.ts";
 import type { EntityAccess, EntityProblem, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
 import { groupBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatRateOf } from "#src/core/util/format.ts";
+import { capitalize, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
@@ -129,7 +129,7 @@ function describeMissedWrites(
     budgetImpact: degrades(minutesPerAverageYear, allRequestsOf(readers)),
     title: `${store} misses writes of ${name}`,
     evidence: { entity: name, writesPerSecond },
-    impact: `The writes from ${listNames(missed)} (${formatRateOf(writesPerSecond, "writes")}) never reach it, so ${listNames(readers)} can return missing or outdated records.`,
+    impact: `${capitalize(listNames(missed))} (${formatRateOf(writesPerSecond, "writes")}) never ${missed.length > 1 || missed[0]?.isPlural ? "reach" : "reaches"} it, so ${listNames(readers)} can return missing or outdated records.`,
     detection: `Reconcile ${store} with the source of ${name}.`,
     response: `Backfill ${store}.`,
     prevention: `Copy each write to ${store}, such as through a change stream. Accept this risk if it doesn't need those changes.`,
@@ -171,10 +171,10 @@ function describeNoHolder(
     nodes: [...reached, ...holders],
     at: [id, entity],
     budgetImpact: fails(minutesPerAverageYear, allRequestsOf([id])),
-    title: `${journey.name} can't ${operation === "read" ? "find" : "save"} ${name}`,
+    title: `${capitalize(journey.name)} can't ${operation === "read" ? "find" : "save"} ${name}`,
     evidence: { entity: name, requestsPerSecond: offeredPerSecond },
-    impact: `${name} is in ${holderNames}, but ${journey.name} (${formatRateOf(offeredPerSecond)}) ${operation}s ${instead}.`,
-    detection: `${journey.name} ${operation === "read" ? "returns no records" : "changes no records"}.`,
+    impact: `${name} is in ${holderNames}, but ${journey.name} (${formatRateOf(offeredPerSecond)}) ${journey.isPlural ? "reach" : `${operation}s`} ${instead}.`,
+    detection: `${capitalize(journey.name)} ${operation === "read" ? "return" : "change"}${journey.isPlural ? "" : "s"} no records.`,
     prevention: `Route ${journey.name} to a store that holds ${name}, or correct which stores hold it.`,
     ...remedyFix(context, (remedies) => callSource(remedies, entity, { journey: id, operation }, reached)),
   };

@@ -1,6 +1,6 @@
 import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { nameRows } from "#src/analysis/paths/name-rows.ts";
+import { nameRows, rowsPhrase } from "#src/analysis/paths/name-rows.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import { downtimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
@@ -44,11 +44,12 @@ interface NamedOutage {
 /** Lists a service once if all of its rows fare the same. */
 function groupByService({ design, stored }: StructureContext, outage: OutageImpact): NamedOutage {
   function merge(rows: readonly JourneyFacts[]): readonly JourneyFacts[] {
-    return nameRows(stored.compiled.resolved.design, idsOf(rows)).map(({ name, ids }) => {
+    const storedDesign = stored.compiled.resolved.design;
+    return nameRows(storedDesign, idsOf(rows)).map(({ ids }) => {
       const own = rows.filter(({ id }) => ids.includes(id));
       const offeredPerSecond = sumBy(own, (row) => row.offeredPerSecond);
       const outcome = sumOutcomes(own.map((row) => row.outcome));
-      return { ...required(own[0], "row"), name, offeredPerSecond, outcome };
+      return { ...required(own[0], "row"), ...rowsPhrase(storedDesign, { ids }), offeredPerSecond, outcome };
     });
   }
 

@@ -1,7 +1,7 @@
 import { missingFileFraction } from "#src/analysis/compile/link/missing-file-fraction.ts";
 import { failsConstantly } from "#src/core/component-api/rules/failure-impact.ts";
 import { instancesOf } from "#src/core/component-api/rules/node-queries.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyRequests } from "#src/core/design/names.ts";
 import { formatCount, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { nodeRule } from "../evaluation/structural-rule.ts";
 
@@ -45,7 +45,7 @@ export const overQuota = nodeRule({
       .filter(({ refusedShare, refusedPerSecond }) => refusedShare > maxExpectedRejections && refusedPerSecond > 0)
       .map(({ journey, refusedShare, refusedPerSecond, usersOver }) => ({
         at: [id, journey],
-        title: `The per-user limit at ${name} rejects ${formatPercent(refusedShare)} of ${journeyName(resolved.design, journey)} requests`,
+        title: `The per-user limit at ${name} rejects ${formatPercent(refusedShare)} of ${journeyRequests(resolved.design, journey)}`,
         evidence: { refusedShare, refusedPerSecond, usersOver },
         impact: `It intentionally rejects ${formatRateOf(refusedPerSecond)}, which don't count against SLOs. Users whose average rate exceeds their limit: ${formatCount(Math.round(usersOver))}.`,
         detection: `Track 429 responses from ${name} by user.`,

@@ -7,7 +7,7 @@ import { changeShardKey, readFromCopy } from "#src/analysis/remedies/shard-key-r
 import type { ShardTraffic } from "#src/analysis/remedies/shard-traffic.ts";
 import { fails, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { idOf, nodeFix, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
-import { entityName } from "#src/core/design/names.ts";
+import { entityName, journeyWithVerb } from "#src/core/design/names.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { ShardingReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
@@ -87,7 +87,7 @@ const scatterAdvice = {
 
 /** Reports each journey that reads an entity by another field than its shard key. */
 function findScatteredJourneys(context: StructureContext): readonly StructuralFinding[] {
-  const { report, resolved, design } = context;
+  const { report, resolved } = context;
   return (report.data.entities ?? []).flatMap(({ id, accesses }) => {
     const entity = required(resolved.design.entities.get(id), "entity");
     const scattered = accesses.flatMap((access) => {
@@ -108,9 +108,9 @@ function findScatteredJourneys(context: StructureContext): readonly StructuralFi
           nodes: reads.map(({ primary }) => primary.node),
           at: [database.node, journey, entity],
           cause: database.node,
-          title: `${itemById(design.journeys, journey)?.name} asks every shard`,
+          title: `${journeyWithVerb(resolved.design, journey, "asks", "ask")} every shard`,
           evidence: { entity: entityName(entity), shardKey, shardsAsked, readsPerSecond, queriesPerSecond },
-          impact: `It reads by ${by}, and the shard key is ${shardKey}. Its ${formatRateOf(readsPerSecond)} become ${formatCount(queriesPerSecond)} queries, and it fails if any shard is down.`,
+          impact: `The journey reads by ${by}, and the shard key is ${shardKey}. Its ${formatRateOf(readsPerSecond)} become ${formatCount(queriesPerSecond)} queries, and it fails if any shard is down.`,
           ...scatterAdvice,
           ...remedyFix(
             context,

@@ -3,7 +3,7 @@ import { formatJourneyAvailability } from "#src/analysis/metrics/text/format-ver
 import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { downtimeMinutes, fails, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { allRequestsOf } from "#src/core/component-api/rules/rule-helpers.ts";
+import { allRequestsOf, withVerb } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -92,7 +92,7 @@ export const latencyMissed: StructuralRule = {
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 4: service level objectives.",
   check: withHiddenMisses(({ report, design, nameOf }) =>
-    design.journeys.flatMap(({ id, name, targets, outcome }) => {
+    design.journeys.flatMap(({ id, name, isPlural, targets, outcome }) => {
       const journey = itemById(report.journeys, id);
       if (journey === undefined || hasOtherCause(report, journey) || journey.offeredPerSecond === 0) return [];
       if (journey.targets.some(({ isNotEvaluated }) => isNotEvaluated)) return [];
@@ -119,12 +119,12 @@ export const latencyMissed: StructuralRule = {
               degraded: 1 - percentile / 100,
               minutesPerYear: minutesPerAverageYear,
             },
-            title: `${name} misses its p${formatNumber(percentile)} latency SLO`,
+            title: `${withVerb({ name, isPlural }, "misses its", "miss their")} p${formatNumber(percentile)} latency SLO`,
             evidence: { percentile, targetMs: ms, actualMs },
             impact:
               actualMs === null
                 ? `At this load, ${describeOutcome(outcome)}, but the SLO requires ${formatNumber(percentile)}% within ${formatDurationMs(ms)}.`
-                : `Its p${formatNumber(percentile)} latency is ${formatLatency(actualMs, [{ ms }])}, and the SLO is ${formatDurationMs(ms)}.${longest === undefined ? "" : ` The largest contributor is ${longest.what} ${nameOf(longest.node)} (${formatDurationMs(longest.ms)} ${longest.scope}).`}`,
+                : `The p${formatNumber(percentile)} latency is ${formatLatency(actualMs, [{ ms }])}, and the SLO is ${formatDurationMs(ms)}.${longest === undefined ? "" : ` The largest contributor is ${longest.what} ${nameOf(longest.node)} (${formatDurationMs(longest.ms)} ${longest.scope}).`}`,
             detection: `The p${formatNumber(percentile)} latency of ${name} exceeds ${formatDurationMs(ms)}.`,
             response: "Reduce traffic, or offload the component with the longest queueing delay.",
             prevention:
@@ -165,7 +165,7 @@ export const availabilityMissed: StructuralRule = {
   waitsForReview: false,
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 3: error budgets.",
   check: withHiddenMisses(({ design, report }) =>
-    design.journeys.flatMap(({ id, name, availability, outcome }) => {
+    design.journeys.flatMap(({ id, name, isPlural, availability, outcome }) => {
       const sloTarget = report.verdict.slos.find(
         (slo) => !slo.met && slo.type === "availability" && slo.journey === id,
       )?.target;
@@ -196,12 +196,12 @@ export const availabilityMissed: StructuralRule = {
           at: [id],
           budgetImpact: fails(downtimeMinutes(isCausedByLoad ? answeredRatio : availability), allRequestsOf([id])),
           ...(isAssumed && { assumption: "default failure rates" }),
-          title: `${name} misses its availability SLO`,
+          title: `${withVerb({ name, isPlural }, "misses its", "miss their")} availability SLO`,
           evidence: { availability, answeredRatio, target: sloTarget, ...cause?.evidence },
           impact: isCausedByLoad
             ? `At this load, ${describeOutcome(outcome)}. The SLO is ${formatPercent(sloTarget)}.`
             : `Counting only outages, availability is ${formatJourneyAvailability(report.verdict, journey)}, or ${formatDurationMs(downMs, { digits })} of downtime per year. The ${formatPercent(sloTarget)} SLO allows ${formatDurationMs(allowedMs, { digits })}.${cause?.text}`,
-          detection: `Track the ${name} error rate against its error budget.`,
+          detection: `Track the error rate of ${name} against the error budget.`,
           response: isCausedByLoad
             ? "Shed load upstream, or offload the overloaded component."
             : "Restore the failed component.",

@@ -11,7 +11,7 @@ import { isSelfHosted } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, listNames, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { descending, hasKeys, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
@@ -127,7 +127,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
 function describeFailover({ resolved }: StructureContext, { interruption }: Consequence): readonly string[] {
   const failing = interruption?.journeys.filter((journey) => addedFailuresPerSecond(journey) > 0) ?? [];
   if (interruption === null || failing.length === 0) return [];
-  const names = formatNameList(failing.map(({ id }) => journeyName(resolved.design, id)));
+  const names = formatNameList(failing.map(({ id }) => journeyPhrase(resolved.design, id)));
   return [`During failover, requests fail for ${names} for up to ${formatDurationMs(interruption.lastsMs)}.`];
 }
 

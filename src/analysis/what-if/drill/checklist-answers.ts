@@ -2,7 +2,7 @@ import { busyJourneyIds } from "#src/analysis/compile/journey-rates.ts";
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { isBacklogged, isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { isOverloadedOrBlocked, isThrottled } from "#src/core/results/loads-report.ts";
 import { excluding, maxOf } from "#src/core/util/collections.ts";
@@ -193,7 +193,7 @@ export const answerers: Readonly<
 };
 
 function listJourneys(design: Design, journeys: Consequence["journeys"]): string {
-  return formatShortList(journeys.map(({ id }) => journeyName(design, id)));
+  return formatShortList(journeys.map(({ id }) => journeyPhrase(design, id)));
 }
 
 function describeDegradedMode({ consequence, design }: OutageFacts): string {

@@ -1,5 +1,5 @@
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { maxBy, maxOf } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
@@ -60,17 +60,17 @@ function describeAlert({ consequence, design, name }: OutageFacts): string {
   const affected = [...journeys, ...(interruption?.journeys ?? [])].filter(isWorse);
   const worst = maxBy(affected, ({ before, after }) => sharesOf(after).failed - sharesOf(before).failed);
   if (worst !== undefined) {
-    const journey = journeyName(design, worst.id);
+    const journey = journeyPhrase(design, worst.id);
     const usual = sharesOf(worst.before).failed;
     const during = sharesOf(worst.after).failed;
     if (during - usual < minMeasurableRate) return `Alert on the latency of ${journey}, which keeps growing.`;
     const threshold = formatShare(usual + Math.min(defaultAlertRate, (during - usual) / 2));
     const normally = formatShare(usual < minMeasurableRate ? 0 : usual);
-    return `Alert if the ${journey} error rate exceeds ${threshold}. It's ${normally} normally and ${formatShare(during)} during the outage.`;
+    return `Alert if the error rate of ${journey} exceeds ${threshold}. It's ${normally} normally and ${formatShare(during)} during the outage.`;
   }
   for (const { id, missedTargets } of journeys)
     for (const { percentile, ms } of missedTargets)
-      return `Alert if the p${percentile} latency of ${journeyName(design, id)} exceeds ${formatDurationMs(ms)}.`;
+      return `Alert if the p${percentile} latency of ${journeyPhrase(design, id)} exceeds ${formatDurationMs(ms)}.`;
   const growth = backlogs.map(
     ({ node, growthPerSecond }) => `${formatRateOf(growthPerSecond, "messages")} for ${nodeName(design, node)}`,
   );

@@ -32,7 +32,10 @@ export interface DesignFacts {
 }
 
 export interface JourneyFacts extends JourneyReport {
+  /** For use inside a sentence: writes, or “Checkout” with its quotes. */
   readonly name: string;
+  /** Whether `name` takes a plural verb. */
+  readonly isPlural: boolean;
   /** The journey as defined in the file. A row has the SLOs of its journey. */
   readonly definition: Journey;
   /** The stored journey that a row is part of. For a whole journey, it's the journey itself. */

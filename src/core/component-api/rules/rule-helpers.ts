@@ -1,10 +1,10 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { formatDurationMs } from "#src/core/util/format.ts";
+import { capitalize, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Reference } from "./failure-rule.ts";
-import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
+import type { DesignFacts, JourneyFacts, NodeFacts } from "./rule-facts.ts";
 
 /** A placeholder for designs that set no record size. A finding that uses it says so. */
 export const assumedRecordBytes = 1000;
@@ -36,6 +36,11 @@ export function formatNameList(names: readonly string[], shown = 3): string {
 
 export const listNames = (items: readonly { readonly name: string }[]): string =>
   formatNameList(items.map(({ name }) => name));
+
+/** Starts a sentence with a journey and the verb that agrees with it: "Writes miss" or "“Checkout” misses". */
+export function withVerb(journey: Pick<JourneyFacts, "name" | "isPlural">, singular: string, plural: string): string {
+  return `${capitalize(journey.name)} ${journey.isPlural ? plural : singular}`;
+}
 
 export const formatDowntime = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
 

@@ -6,7 +6,7 @@ import { computeEstimates } from "#src/analysis/planning/estimates/compute-estim
 import { summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
 import type { EstimateGroup, EstimateRow } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { addJourneysFromRequirements } from "#src/core/design/commands/journey-commands.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
@@ -147,7 +147,7 @@ function RequiredJourneys() {
     <ul className={styles["rows"]} aria-label="Journeys">
       {[...design.journeys.values()].map((journey) => (
         <li key={journey.id} className={styles["journey"]}>
-          <span>{journeyName(design, journey.id)}</span>
+          <span>{journeyLabel(design, journey.id)}</span>
           <span className={styles["value"]}>
             {journey.users === undefined ? formatRate(journeyRatePerSecond(design, journey)) : `${journey.users} users`}
           </span>

@@ -6,7 +6,7 @@ import { describeOutcome, formatMissingLatency, formatWorstShare } from "#src/an
 import { isFailing, mostFailing } from "#src/analysis/metrics/worst-journey.ts";
 import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
@@ -56,7 +56,7 @@ export function worstCellOf(headline: HeadlineReport | null, { cells }: TrafficL
 /** Shows a row's p99 latency. A click opens the steps of its slowest requests. */
 export function P99Cell({ id }: { readonly id: string }): ReactElement {
   const session = useSessionCommands();
-  const name = useSession(({ design }) => journeyName(design, id));
+  const name = useSession(({ design }) => journeyLabel(design, id));
   const p99 = useSession(useShallow(({ headline }) => p99Of(headline, id)));
   if (useIsSimulating()) return <SimulatedP99 id={id} />;
   if (p99.text === NO_VALUE) return <P99Text {...p99} />;

@@ -3,7 +3,7 @@ import { handledByOf } from "#src/analysis/paths/handled-by.ts";
 import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, toStoredJourneyName } from "#src/core/design/names.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneySloField, useJourneyUpdate } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { isSequenceOpenSlice, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
@@ -51,15 +51,23 @@ export function RowDetails({ id, line, isNew }: RowDetailsProps): ReactElement |
   }, []);
   const journey = design.journeys.get(journeyIdOf(id));
   if (journey === undefined) return null;
-  const name = journeyName(design, id);
+  const name = journeyLabel(design, id);
   const { operation = "read", source } = journey;
   const hasBoth = Boolean(line?.cells.read?.id && line.cells.write?.id);
   const isBlended = line?.service === null && handledByOf(design, id)?.isGuess === true;
 
+  function rename(text: string): string | null {
+    if (text.trim() === "") return null;
+    return update("name", (each) => ({ ...each, name: toStoredJourneyName(design, each, text) }));
+  }
+
   function switchTo(other: "read" | "write"): void {
     if (hasBoth) selectJourney(session, line?.cells[other]?.id ?? null);
     else if (journey)
-      session.runOrNotify(`Change operation of ${name}`, setJourneyOperation, { journey, operation: other });
+      session.runOrNotify(`Change operation of ${journeyPhrase(design, id)}`, setJourneyOperation, {
+        journey,
+        operation: other,
+      });
   }
 
   return (
@@ -78,7 +86,7 @@ export function RowDetails({ id, line, isNew }: RowDetailsProps): ReactElement |
             value={name}
             disabled={isReadOnly}
             ifEmpty={(before) => before}
-            onCommit={(text) => (text.trim() === "" ? null : update("name", (each) => ({ ...each, name: text })))}
+            onCommit={rename}
           />
         </FieldScope>
         <span>p99 SLO</span>
@@ -89,7 +97,7 @@ export function RowDetails({ id, line, isNew }: RowDetailsProps): ReactElement |
         {isReadOnly ? null : <PaneLink onClick={() => startTracing(session, id)}>Trace path</PaneLink>}
         {hasSteps ? <PaneLink onClick={() => showSequence(session, id)}>Show sequence</PaneLink> : null}
         <PaneLink
-          aria-label={`Settings of ${journeyName(design, journey.id)}`}
+          aria-label={`Settings of ${journeyLabel(design, journey.id)}`}
           onClick={() => showSettings(session, "journeys", journey.id)}
         >
           Settings

@@ -1,6 +1,6 @@
 import { type ReactElement, useRef, useState } from "react";
 import type { Operation, TrafficCell } from "#src/analysis/paths/traffic-table.ts";
-import { serviceRowName } from "#src/core/design/names.ts";
+import { journeyLabel, serviceRowLabel } from "#src/core/design/names.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { applyCellRate } from "#src/editor/shared/journeys/apply-cell-rate.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -22,8 +22,12 @@ interface ServiceRateFieldProps {
 export function ServiceRateField({ source, serviceId, operation, cell }: ServiceRateFieldProps): ReactElement {
   const session = useSessionCommands();
   // A typed rate is its service's, even if it leaves nothing for the others.
-  const journeyName = cell.journey?.serviceRates === undefined ? cell.journey?.name : undefined;
-  const name = useSession(({ design }) => journeyName ?? serviceRowName(design, { source, operation }, serviceId));
+  const journeyId = cell.journey?.serviceRates === undefined ? cell.journey?.id : undefined;
+  const name = useSession(({ design }) =>
+    journeyId === undefined
+      ? serviceRowLabel(design, { source, operation }, serviceId)
+      : journeyLabel(design, journeyId),
+  );
   const shown = roundToDigits(cell.ratePerSecond, cell.isGuess ? 3 : 6);
   // Undefined means not edited, and null means cleared.
   const [draft, setDraft] = useState<number | null>();

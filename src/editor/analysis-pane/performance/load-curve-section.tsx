@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { bandLabel, curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
 import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
@@ -53,7 +53,7 @@ export function LoadCurveSection(props: JourneyViewProps) {
     },
   }));
   const scaling = report.withScaling ? "This chart shows the current instance counts, without scaling." : "";
-  const total = journey.services ? `The curve covers all services of ${journeyName(props.design, journey.id)}.` : "";
+  const total = journey.services ? `The curve covers all services of ${journeyPhrase(props.design, journey.id)}.` : "";
   const note = joinNonEmpty([total, describeChartScope(props), scaling], " ");
   return (
     <PaneSection
@@ -81,7 +81,7 @@ interface ChartProps extends JourneyViewProps {
 }
 
 function Chart({ design, report, journey, view, curve, likely, thresholds }: ChartProps) {
-  const name = journeyName(design, journey.id);
+  const name = journeyPhrase(design, journey.id);
   const peakRate = peakRateOf(report);
   const points = curve.map((point) => findById(point.journeys, journey.id));
   const shared = {

@@ -4,7 +4,7 @@ import { formatDowntime } from "#src/analysis/metrics/text/availability-text.ts"
 import { formatJourneyAvailability } from "#src/analysis/metrics/text/format-verdict.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeNames } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -36,7 +36,7 @@ export function AvailabilitySection() {
   const summary = `${availability}, ${downtime}`;
   return (
     <PaneSection id="availability" aside={summary}>
-      {design.journeys.size > 1 ? <PaneNote>Journey: {isolateRtl(journeyName(design, journey.id))}</PaneNote> : null}
+      {design.journeys.size > 1 ? <PaneNote>Journey: {isolateRtl(journeyLabel(design, journey.id))}</PaneNote> : null}
       <BlockView blocks={downtimeTable(design, journey)} />
       <RiskDisclosure title="Downtime by journey and cause">
         <AvailabilityDetails journey={journey} />

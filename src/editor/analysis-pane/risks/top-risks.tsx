@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { otherRisks } from "#src/analysis/risks/other-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
@@ -29,7 +29,7 @@ export function TopRisks(): ReactElement {
   const relevant = used ? findings.filter(({ nodes: [id] }) => id === undefined || used.includes(id)) : findings;
   const risks = headline === null ? [] : otherRisks(design, headline, relevant).slice(0, maxRows);
   return (
-    <PaneSection id="top-risks" aside={rowId === null ? undefined : journeyName(design, rowId)}>
+    <PaneSection id="top-risks" aside={rowId === null ? undefined : journeyLabel(design, rowId)}>
       <div style={{ minHeight }}>
         {risks.length === 0 ? <NoRisksNote>None at this load.</NoRisksNote> : null}
         {risks.map((risk) => (

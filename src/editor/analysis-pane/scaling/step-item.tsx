@@ -2,7 +2,7 @@ import { ChevronDown } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
 import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/analysis/planning/scaling/scaling-plan.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";
@@ -69,7 +69,7 @@ export function StepItem({ step, index, isCurrent }: StepItemProps) {
               Sizes: text.sizes,
               "p99 latency": [
                 text.p99 &&
-                  `${text.p99} for ${journeyName(step.design, step.slowestJourney ?? "")} at ${formatMultiple(step.toLoad)}`,
+                  `${text.p99} for ${journeyPhrase(step.design, step.slowestJourney ?? "")} at ${formatMultiple(step.toLoad)}`,
               ],
               Budget: [text.overBudget],
               "Trade-off": text.tradeOffs,

@@ -5,7 +5,7 @@ import { formatOutageName, hasZones } from "#src/analysis/what-if/format-what-if
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -166,7 +166,7 @@ function isFolded({ verdict, loss }: Consequence): boolean {
 
 function summarizeOutages(design: Design, { alreadyDown, relieved, load, leftOut, overBudget = 0 }: WhatIf): string {
   const skipped = leftOut + overBudget;
-  const down = alreadyDown.map((id) => journeyName(design, id)).join(", ");
+  const down = alreadyDown.map((id) => journeyPhrase(design, id)).join(", ");
   const sentences = [
     `Choose what fails. Failures are ranked by the requests that they affect at ${formatMultiple(load)} peak load.`,
     asIfFixedNote(design, relieved),

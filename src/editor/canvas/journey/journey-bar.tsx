@@ -5,7 +5,7 @@ import { formatStepDuration, type JourneySteps } from "#src/analysis/metrics/ste
 import { allSteps, sequenceSteps } from "#src/analysis/metrics/steps/sequence-steps.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -37,7 +37,7 @@ const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
 export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyId" | "path">) {
   const isSequenceOpen = useUi(isSequenceOpenSlice);
   const session = useSessionCommands();
-  const name = useSession(({ design }) => journeyName(design, journeyId));
+  const name = useSession(({ design }) => journeyLabel(design, journeyId));
   const isShown = useSession(({ diagram }) => diagram.shown?.view.journey === journeyId);
   return (
     <section className={styles["bar"]} aria-label="Selected journey">
@@ -121,7 +121,7 @@ function JourneyMenu({ selectedId }: { readonly selectedId: string }) {
   const entries: readonly MenuEntry[] = [
     ...[...splitByService(design).journeys.keys()].map((id) => ({
       id: `journey ${id}`,
-      label: journeyName(design, id),
+      label: journeyLabel(design, id),
       checked: id === selectedId,
       onSelect: () => selectJourney(session, id),
     })),

@@ -6,7 +6,7 @@ import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type Box, type BoxesById, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
-import { designName, recordName } from "#src/core/design/names.ts";
+import { designName, journeyLabel, recordName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
@@ -101,7 +101,7 @@ function diagramSlides(design: Design, boxes: BoxesById): readonly Slide[] {
           : journeySteps(flow).nodeIds;
       const containerIds = [...nodeIds].flatMap((id) => ancestorsOf(design, id));
       return {
-        name: recordName(journey),
+        name: journeyLabel(design, journey.id),
         journey: journey.id,
         fitIds: [...nodeIds],
         shown: new Set([...nodeIds, ...containerIds]),

@@ -1,6 +1,6 @@
 import type { SequenceRow } from "#src/analysis/appearance/sequence/sequence-layout.ts";
 import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
@@ -9,7 +9,7 @@ import { openTextPane } from "#src/editor/ui-store/text-pane-state.ts";
 
 /** Returns the actions on a journey and its selected call. Their keys work only while the sequence has the focus. */
 export function sequenceActions(session: Session, journeyId: string, row?: SequenceRow): readonly Action[] {
-  const name = journeyName(session.getDesign(), journeyId);
+  const name = journeyPhrase(session.getDesign(), journeyId);
   return [
     {
       id: "call-add",

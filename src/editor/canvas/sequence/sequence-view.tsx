@@ -2,7 +2,7 @@ import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
 import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
 import { journeyIdAfter } from "#src/analysis/editing/rates/row-to-journey.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { groupBy } from "#src/core/util/collections.ts";
@@ -55,7 +55,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
   const fit = layout === null ? 1 : width / layout.width;
   const zoom = fit < minZoom ? 1 : fit;
   return (
-    <section className={styles["view"]} aria-label={`Sequence of ${journeyName(stored, journeyId)}`}>
+    <section className={styles["view"]} aria-label={`Sequence of ${journeyLabel(stored, journeyId)}`}>
       {layout === null ? (
         <EmptyState title="The design has an error">
           {problem} To see the sequence, undo your last change or fix the error in the diagram.

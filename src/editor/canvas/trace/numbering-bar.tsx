@@ -4,7 +4,7 @@ import { catalog } from "#library/catalog.ts";
 import { copySteps, edgeStepsOf } from "#src/analysis/editing/journeys/number-steps.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { connectionName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { callsFrom, journeysFrom } from "#src/core/design/queries.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { type Numbering, numberingSlice, stopNumbering } from "#src/editor/shared/journeys/numbering-state.ts";
@@ -106,7 +106,7 @@ function CopyMenu(): ReactElement {
   const sources = [
     ...[...splitByService(design).journeys.keys()].map((id) => ({
       id: `journey ${id}`,
-      label: journeyName(design, id),
+      label: journeyLabel(design, id),
       from: { journeyId: id },
     })),
     ...clients.map(({ id }) => ({ id, label: `Requests from ${nodeName(design, id)}`, from: { source: id } })),

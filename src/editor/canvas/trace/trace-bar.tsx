@@ -1,6 +1,6 @@
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
 import { centerOf } from "#src/core/design/geometry/box.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { stopTracing, type Trace, tracePreviewSlice, traceSlice } from "#src/editor/shared/journeys/trace-state.ts";
 import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
@@ -45,7 +45,7 @@ export function TraceBar({ trace }: { readonly trace: Trace }): ReactElement {
       aria-label="Trace path"
       data-asking={isAsking || undefined}
     >
-      <b translate="no">{journeyName(design, trace.journeyId)}</b>
+      <b translate="no">{journeyLabel(design, trace.journeyId)}</b>
       <p role="status" data-error={error !== null || undefined}>
         {error === null ? describeTrace(design, trace) : `${error} Press Backspace to remove the step.`}
       </p>

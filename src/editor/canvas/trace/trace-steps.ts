@@ -6,7 +6,7 @@ import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
 import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { passThroughPath, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
@@ -105,7 +105,7 @@ export function finishTracing(session: Session, trace: Trace): void {
   if (openForkOf(session.getDesign(), trace) !== null) return;
   const { journeyId, calls } = trace;
   const before = asJourney(session.getDesign(), journeyId);
-  const name = journeyName(session.getDesign(), journeyId);
+  const name = journeyPhrase(session.getDesign(), journeyId);
   if (calls.length > 0) {
     if (!runOnRow(session, `Trace the path of ${name}`, tracePath, { journeyId, calls })) return;
     const moved = describeMovedJourneys(before.design, session.getDesign(), before.journeyId);

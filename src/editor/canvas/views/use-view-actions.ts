@@ -4,7 +4,7 @@ import { isGroup } from "#src/analysis/appearance/views/view-diagram.ts";
 import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { idsOf, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -94,7 +94,7 @@ function viewActions(tools: CanvasTools, selectedId: string | null): readonly Ac
     ),
     creator("new-view-neighbors", "Selection and neighbors", aroundSelection, requireNodes),
     ...journeyIds.map((id) =>
-      creator(`new-view-journey ${id}`, `${journeyName(current, id)} journey`, (from, design) =>
+      creator(`new-view-journey ${id}`, `Journey: ${journeyLabel(current, id)}`, (from, design) =>
         from.journeySubject(design, id),
       ),
     ),

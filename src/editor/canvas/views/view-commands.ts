@@ -10,7 +10,7 @@ import { retainItems } from "#src/core/design/commands/reparent-item.ts";
 import type { Design, Table } from "#src/core/design/document.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { journeyName, recordName } from "#src/core/design/names.ts";
+import { journeyLabel, recordName } from "#src/core/design/names.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
@@ -58,7 +58,7 @@ export function openSubject(tools: CanvasTools, subject: ViewSubject, shouldSave
 function openRow(tools: CanvasTools, id: string, shouldSave: boolean): void {
   const { session } = tools;
   const { design, journeyId } = asJourney(session.getDesign(), id);
-  const name = journeyName(design, journeyId);
+  const name = journeyLabel(design, journeyId);
   if (!shouldSave || !isEditable(session)) {
     openSubject(tools, { name, members: [...reachedBy(design, journeyId)] });
     return;

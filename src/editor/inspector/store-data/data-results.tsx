@@ -7,7 +7,7 @@ import { dataRisksOf } from "#src/analysis/risks/open-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Entity, EntityUse } from "#src/core/design/entities/entity.ts";
-import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { entityName, journeyLabel, journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { accessesOf } from "#src/core/results/entity-accesses.ts";
 import type { EntityAccess, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -89,7 +89,7 @@ function UsedBy({ design, rows, namesEntities }: TableProps<EntityAccess>): JSX.
             return (
               <tr key={`${entity.id} ${journeyId} ${operation}`}>
                 <th scope="row">
-                  <bdi translate="no">{journeyName(design, journeyId)}</bdi>
+                  <bdi translate="no">{journeyLabel(design, journeyId)}</bdi>
                   {namesEntities && <small>{entityName(entity)}</small>}
                 </th>
                 <td>
@@ -130,9 +130,8 @@ function AddUse({ design, entities }: { readonly design: Design; readonly entiti
   const choices = [...design.journeys.values()].flatMap((journey) => {
     const { id: journeyId, operation = "read", uses = [] } = journey;
     const unused = entities.filter(({ id }) => uses.every(({ entity }) => entity !== id));
-    const name = journeyName(design, journeyId);
-    // A guessed journey's name, such as "Users: reads", already has the verb.
-    const subject = name.endsWith(`: ${operation}s`) ? name : `${name}: ${operation}s`;
+    const name = journeyPhrase(design, journeyId);
+    const subject = journeyWithVerb(design, journeyId, `${operation}s`, "use");
     return unused.map((entity, index) => ({
       id: `${journeyId} ${index}`,
       label: `${subject} ${entityName(entity)}`,

@@ -6,7 +6,7 @@ import { removeEndpoint, setEndpoint } from "#src/core/design/commands/edit-enti
 import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
 import { toEndpointRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { endpointName, entityName, recordName } from "#src/core/design/names.ts";
+import { endpointName, entityName, journeyLabel } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { joinNonEmpty, nonEmpty } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -67,14 +67,14 @@ const methodOptions = optionsOf(endpointMethods, String);
 
 function JourneyField({ endpoint }: { readonly endpoint: Endpoint }): JSX.Element {
   const { runOrNotify } = useSessionCommands();
-  const journeys = useSession(({ design }) => design.journeys);
+  const design = useSession((state) => state.design);
   const name = endpointName(endpoint);
   return (
     <SelectField
       label={`Journey of ${name}`}
       hideLabel
       value={endpoint.journey ?? ""}
-      options={optionsById(journeys.values(), recordName, "No journey")}
+      options={optionsById(design.journeys.values(), ({ id }) => journeyLabel(design, id), "No journey")}
       onChange={(id) =>
         runOrNotify(`Edit ${name}`, setEndpoint, { endpoint: withField(endpoint, "journey", nonEmpty(id)) })
       }

@@ -6,7 +6,7 @@ import type { EntityUse } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { entityName, journeyName } from "#src/core/design/names.ts";
+import { entityName, journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
@@ -41,7 +41,7 @@ function describeUse({ entities }: Design, { entity, operation }: UseOnRow): str
 }
 
 function editUse(session: Session, command: Command<UseOnRow>, use: UseOnRow): void {
-  runOnRow(session, `Change data of ${journeyName(session.getDesign(), use.journeyId)}`, command, use);
+  runOnRow(session, `Change data of ${journeyPhrase(session.getDesign(), use.journeyId)}`, command, use);
 }
 
 /** Edits the entities that a journey or row reads and writes. */
@@ -116,7 +116,7 @@ export function ReadKeyField({ use, placeholder }: ReadKeyFieldProps): JSX.Eleme
   return (
     <FieldScope value={`use ${use.entity}`}>
       <TextField
-        label={`${journeyName(design, use.journeyId)} reads ${entity} by`}
+        label={`${journeyWithVerb(design, use.journeyId, "reads", "look up")} ${entity} by`}
         hideLabel
         value={use.by ?? ""}
         placeholder={placeholder}

@@ -6,7 +6,7 @@ import { journeyIdAfter, onRow } from "#src/analysis/editing/rates/row-to-journe
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
-import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { connectionName, journeyLabel, journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
@@ -31,7 +31,7 @@ export function rateFormOf(
 ): RateForm {
   if (own === undefined) return { label: "Amount", ...connectionAmountOf(design, edge) };
   const { journeyId, cell, perSecond } = own;
-  const label = `Amount in ${journeyName(design, cell?.id ?? journeyId)}`;
+  const label = `Amount in ${journeyLabel(design, cell?.id ?? journeyId)}`;
   const amount = journeyAmountOf(design, { journeyId: journeyIdOf(journeyId), edge });
   if (cell === null || (cell.isGuess && redaction !== null)) return { label, text: amount ?? "", isGuess: false };
   return { label, text: formatRate(perSecond, { digits: cell.isGuess ? 3 : 6 }), isGuess: cell.isGuess };
@@ -68,7 +68,7 @@ export function applyRate(session: Session, edge: DesignEdge, text: string, own?
 function describeCopiedSlos(before: Design, rowId: string): string | null {
   const { latencyTargets, availabilityTarget } = before.journeys.get(journeyIdOf(rowId)) ?? {};
   if (before.journeys.has(rowId) || (latencyTargets ?? availabilityTarget) === undefined) return null;
-  return `${journeyName(before, rowId)} is now a separate journey with its own copy of the SLOs.`;
+  return `${journeyWithVerb(before, rowId, "is", "are")} now a separate journey with its own copy of the SLOs.`;
 }
 
 function applyRowRate(session: Session, own: JourneyRate, typed: number | null): string | null {
@@ -79,7 +79,7 @@ function applyRowRate(session: Session, own: JourneyRate, typed: number | null):
   // A CDN or another copy of the service leaves this connection only part of the row's requests.
   const factor = perSecond > 0 ? cell.ratePerSecond / perSecond : 1;
   const ratePerSecond = typed === null ? null : roundToDigits(typed * factor, 9);
-  const label = `Set the rate of ${journeyName(design, cell.id ?? journey.id)}`;
+  const label = `Set the rate of ${journeyPhrase(design, cell.id ?? journey.id)}`;
   const { source, operation = "read" } = journey;
   if (cell.serviceId !== null)
     return applyCellRate(session, label, { source, serviceId: cell.serviceId, operation, ratePerSecond });

@@ -6,7 +6,7 @@ import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { journeyName, recordName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase } from "#src/core/design/names.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { formatNumber, ratePeriodOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -32,7 +32,7 @@ export function useJourneyUpdate(id: string): (field: string, change: Change) =>
   const session = useSessionCommands();
   return (field, change) => {
     const design = session.getDesign();
-    const error = session.run(`Change ${field} of ${journeyName(design, id)}`, onRow(changeJourney), {
+    const error = session.run(`Change ${field} of ${journeyPhrase(design, id)}`, onRow(changeJourney), {
       journeyId: id,
       change,
     });
@@ -47,7 +47,7 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
   const isReadOnly = useIsReadOnly();
   const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
   const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
-  const name = recordName(journey);
+  const name = useSession(({ design }) => journeyLabel(design, journey.id));
   const isGuess = isGuessed(journey, "ratePerSecond");
   // Each keystroke commits, so the unit must not follow the rate during an edit.
   const [rateOnFocus, setRateOnFocus] = useState<number | null>(null);
@@ -60,7 +60,9 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
   }
 
   function replace(field: string, edited: Journey): string | null {
-    return session.run(`Change ${field} of ${name}`, updateJourney, { journey: edited });
+    return session.run(`Change ${field} of ${journeyPhrase(session.getDesign(), journey.id)}`, updateJourney, {
+      journey: edited,
+    });
   }
 
   return (
@@ -100,7 +102,7 @@ export function JourneyRateField({ journey, isInTable = false }: JourneyFieldPro
 /** Edits a journey's p99 latency SLO. If its SLOs are for other percentiles, the placeholder names the first. */
 export function JourneySloField({ journey, id = journey.id }: JourneyFieldProps & { readonly id?: string }) {
   const update = useJourneyUpdate(id);
-  const name = useSession(({ design }) => journeyName(design, id));
+  const name = useSession(({ design }) => journeyLabel(design, id));
   const isReadOnly = useIsReadOnly();
   const ms = p99SloOf(journey);
   const [other] = journey.latencyTargets ?? [];

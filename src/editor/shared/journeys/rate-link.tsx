@@ -2,7 +2,7 @@ import { Link2 } from "lucide-react";
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -24,9 +24,9 @@ export function RateLink({ journey }: { readonly journey: Journey }) {
         size="small"
         variant="quiet"
         icon={<Link2 size={13} />}
-        aria-label={`Relink ${recordName(journey)} to requirements at ${formatRate(linked)}`}
+        aria-label={`Relink ${journeyPhrase(design, journey.id)} to requirements at ${formatRate(linked)}`}
         onClick={() => {
-          const label = `Link rate of ${recordName(journey)} to requirements`;
+          const label = `Link rate of ${journeyPhrase(design, journey.id)} to requirements`;
           const error = session.run(label, updateJourney, { journey: withoutRate });
           if (error !== null) session.notify("problem", error);
         }}

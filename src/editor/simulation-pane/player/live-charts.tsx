@@ -3,7 +3,7 @@ import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { liveJourneyId } from "#src/analysis/metrics/live-tiles.ts";
 import type { LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import { secondsPerPoint } from "#src/analysis/metrics/simulation/live-traffic.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { useShownRun } from "#src/editor/shared/simulate.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -43,7 +43,7 @@ export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveCha
   const journeyId = report === null ? firstId : liveJourneyId(report, selectedJourney, worstJourneyTraffic(points));
   const journey = {
     id: journeyId,
-    name: design.journeys.size > 1 ? journeyName(design, journeyId) : null,
+    name: design.journeys.size > 1 ? journeyLabel(design, journeyId) : null,
     sloMs: design.journeys.get(journeyId)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms ?? null,
   };
   const backlogNode = allPoints[0]?.nodes.find(({ id }) => id === expected?.backlogNode)?.id;

@@ -6,7 +6,7 @@ import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import { findShardLabels } from "#src/analysis/sets/shard-labels.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { journeyName, nodeName, recordName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, recordName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { appendTo } from "#src/core/util/collections.ts";
@@ -110,7 +110,7 @@ export function componentAppendix({ design, report }: ReportContext): Blocks {
 
 export function latencyAppendix({ design, report }: ReportContext): Blocks {
   return report.journeys.flatMap((journey) => [
-    heading(3, journeyName(design, journey.id), `time-of-${journey.id}`),
+    heading(3, journeyLabel(design, journey.id), `time-of-${journey.id}`),
     ...latencyTable(design, journey),
   ]);
 }

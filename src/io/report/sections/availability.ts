@@ -20,7 +20,7 @@ import {
 } from "#src/analysis/what-if/format-what-if.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -107,7 +107,7 @@ function headline({ design, report }: ReportContext): string {
   const { outages } = report;
   const worst = selectedOrWorstRow(report, null, "availability");
   if (worst === null || outages.downtimeMinutesPerYear === 0) return "No downtime is expected.";
-  return `Expected downtime of ${journeyName(design, worst.id)} is ${formatDowntime(worst)}/year, weighted by failed requests. Time with any impact on any journey is ${formatDowntime(outages)}/year. ${availabilityCaveat}`;
+  return `Expected downtime of ${journeyPhrase(design, worst.id)} is ${formatDowntime(worst)}/year, weighted by failed requests. Time with any impact on any journey is ${formatDowntime(outages)}/year. ${availabilityCaveat}`;
 }
 
 function failureRow(facts: OutageFacts, similar: readonly Consequence[]): readonly string[] {

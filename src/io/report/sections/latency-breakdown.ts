@@ -1,6 +1,6 @@
 import { latencyJourneys } from "#src/analysis/metrics/rank-journeys.ts";
 import { journeyToFeature } from "#src/analysis/metrics/steps/journey-steps.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { descending, excluding, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
@@ -65,7 +65,7 @@ export function latencyBreakdownSection(context: ReportContext, limit: RowLimit,
 function latencyBar(context: ReportContext, journey: JourneyReport, colors: ReadonlyMap<string, Color>): Bar | null {
   const { design } = context;
   const { breakdown, latencyMs } = journey;
-  const label = journeyName(design, journey.id);
+  const label = journeyLabel(design, journey.id);
   const unbounded = breakdown.flatMap(({ node, waitMs }) => (waitMs === null ? nodeName(design, node) : []));
   if (unbounded.length > 0)
     return { label, text: `Unbounded queueing at ${formatNameList(unbounded, 2)}`, segments: [] };

@@ -1,7 +1,7 @@
 import { curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
 import { formatThroughput, peakRateOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/analysis/metrics/rank-journeys.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -59,7 +59,7 @@ function buildPanel(
   const peakRate = peakRateOf(report);
   const limit = saturationOf(report, journey);
   return {
-    title: journeyName(design, journey.id),
+    title: journeyLabel(design, journey.id),
     rates: curve.map(({ load }) => load * peakRate),
     saturation: limit ? { rate: limit.load * peakRate, label: `${nodeName(design, limit.node)} is saturated` } : null,
     ...latencyCurves(curve, journey, likely ?? null),

@@ -1,6 +1,6 @@
 import { layoutSequence } from "#src/analysis/appearance/sequence/layout-sequence.ts";
 import type { SequenceLayout, SequenceOptions } from "#src/analysis/appearance/sequence/sequence-layout.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { writeMermaidSequence } from "../../formats/mermaid/write-mermaid-sequence.ts";
@@ -29,12 +29,12 @@ export function sequenceBlocks(
   maxHeight: number | null,
   data: Blocks,
 ): Blocks {
-  const name = journeyName(design, sequence.journey);
+  const name = journeyLabel(design, sequence.journey);
   const layOut: LayOut = (options) =>
     layoutSequence(design, sequence, { width: maxWidth, nodes: report.nodes, showMetrics: true, ...options });
   const layouts = maxHeight === null ? split(layOut) : [fold(layOut, maxHeight)];
   const charts = layouts.map((layout, index): Block => {
-    const alt = `Sequence diagram of ${name}${layouts.length > 1 ? `, ${index + 1} of ${layouts.length}` : ""}`;
+    const alt = `Sequence diagram of ${journeyPhrase(design, sequence.journey)}${layouts.length > 1 ? `, ${index + 1} of ${layouts.length}` : ""}`;
     const svg = renderSequenceSvg(design, layout, {
       theme: "page",
       background: "transparent",

@@ -11,7 +11,7 @@ import {
 import { formatLikely, formatResultRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { isFailing } from "#src/analysis/metrics/worst-journey.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
@@ -81,7 +81,7 @@ function sloRow({ design, report, likely }: SloContext, row: RankedJourney, with
     replaceLatency(journey, "p99", report)?.toLowerCase() ??
     `p99: ${formatLatency(journey.latencyMs.p99, journey.targets)}`;
   return [
-    noted({ text: journeyName(design, journey.id) }, overload),
+    noted({ text: journeyLabel(design, journey.id) }, overload),
     formatRateOf(journey.offeredPerSecond),
     ...(latency === undefined
       ? ["none", p99Text]

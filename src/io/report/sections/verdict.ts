@@ -13,7 +13,7 @@ import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-te
 import { singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
@@ -55,7 +55,7 @@ export function buildSloRows({
     const [outlook, range] = likely === undefined ? [] : [sloOutlook(slo, likely), formatSloRange(slo, likely, "")];
     return {
       key: slo.type === "budget" ? measured : `${slo.journey} ${measured}`,
-      journey: slo.type === "budget" ? "Whole design" : journeyName(design, slo.journey),
+      journey: slo.type === "budget" ? "Whole design" : journeyLabel(design, slo.journey),
       measured,
       objective: `${slo.type === "availability" ? "at least" : "at most"} ${target}`,
       result: failing ? `${formatJourneyAvailability(report.verdict, failing)}, but ${actual}` : actual,

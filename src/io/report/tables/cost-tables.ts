@@ -8,7 +8,7 @@ import {
   priceAssumptions,
 } from "#src/analysis/metrics/definitions/cost-metrics.ts";
 import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import { rowsOf } from "#src/core/results/journey-rows.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
@@ -82,7 +82,7 @@ export function journeyCostTable({ design, report }: Context): Blocks {
   const rows = journeys.toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0)).map((journey) => {
     const { cell } = metricCells(journeyCostMetrics, journey, { of: "journey-cost", id: journey.id });
     return {
-      Journey: journeyName(design, journey.id),
+      Journey: journeyLabel(design, journey.id),
       "Per 1M requests": cell("costPerMillionRequests"),
       ...costColumns(journey.monthlyCost ?? 0, cell("monthlyCost").metric),
     };

@@ -9,7 +9,7 @@ import {
   sortByCostEffectiveness,
 } from "#src/analysis/metrics/text/availability-text.ts";
 import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -76,8 +76,8 @@ function journeyRow({ design, report }: Context, journey: JourneyReport): TableR
   const { cell, columns } = metricCells(outageMetrics, journey, { of: "outages", id });
   return {
     Journey: {
-      text: journeyName(design, id),
-      note: target === undefined ? "" : `${isMissed ? "Misses" : "Meets"} its ${formatPercent(target)} SLO`,
+      text: journeyLabel(design, id),
+      note: target === undefined ? "" : `${isMissed ? "Misses" : "Meets"} the ${formatPercent(target)} SLO`,
     },
     Availability: metricCells(journeyMetrics, journey, { of: "journey", id }, report).cell("availability", {
       tone: isMissed ? "missed" : "info",
@@ -101,7 +101,7 @@ function cutSetTable({ design, report }: Context, journey: JourneyReport | undef
     .map((cutSet, index) => ({ ...cutSet, index, kinds: cutSet.nodes.map((id) => design.nodes.get(id)?.kind) }))
     .filter(({ shareOfDowntime }) => shareOfDowntime >= minDowntimeFraction);
   return titledTable(
-    `Causes of downtime${journey === undefined ? "" : ` of ${journeyName(design, journey.id)}`}`,
+    `Causes of downtime${journey === undefined ? "" : ` of ${journeyPhrase(design, journey.id)}`}`,
     groupSimilarRows(rows, ["index", "nodes", "awaitingCopy"]).map(({ row, all }) => {
       const { cell } = metricCells(cutSetMetrics, row, { of: "cut-set", id: journey?.id ?? null, cutSet: row.index });
       const description = describeCutSet(design, report.nodes, row) || "Down even with no failures";

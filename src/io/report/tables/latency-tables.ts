@@ -4,7 +4,7 @@ import { metricHeading } from "#src/analysis/metrics/definitions/metric-definiti
 import { hopMetrics, latencyTargetMetric } from "#src/analysis/metrics/definitions/path-metrics.ts";
 import { peakBacklogMetrics } from "#src/analysis/metrics/definitions/peak-backlog-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -23,7 +23,7 @@ export function journeyColumns(
   ...names: readonly (keyof typeof journeyMetrics)[]
 ): TableRow {
   const { columns } = metricCells(journeyMetrics, journey, { of: "journey", id: journey.id }, report);
-  return { Journey: journeyName(design, journey.id), ...columns(...names) };
+  return { Journey: journeyLabel(design, journey.id), ...columns(...names) };
 }
 
 /** Shows one journey's latency distribution, its SLOs, and its throughput. */
@@ -46,7 +46,7 @@ export function journeyTable(
     }),
   ]);
   const users = closed && metricCells(closedJourneyMetrics, closed, { of: "closed", id });
-  return factTable(`Latency and throughput of ${journeyName(design, id)}`, {
+  return factTable(`Latency and throughput of ${journeyPhrase(design, id)}`, {
     ...Object.fromEntries([...latencies, ...slos]),
     ...columns("completedPerSecond", "failedShare", "availability"),
     "Journey rate at saturation":

@@ -1,3 +1,4 @@
+import { rowsPhrase } from "#src/analysis/paths/name-rows.ts";
 import { compareImpact } from "#src/analysis/what-if/drill/rank-outages.ts";
 import {
   conclusiveRemovals,
@@ -37,7 +38,7 @@ export function outageTable(design: Design, whatIf: WhatIf, consequences: readon
         Failure: formatOutageName(design, loss),
         Impact: {
           text: capitalize(formatOutageVerdict(whatIf, consequence)),
-          note: listNames(downRows),
+          note: capitalize(listNames(downRows.map((rows) => rowsPhrase(design, rows)))),
           tone: levels[level],
           value: Object.keys(levels).indexOf(level),
         },

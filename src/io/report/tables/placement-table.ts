@@ -7,7 +7,7 @@ import {
   formatStaleness,
 } from "#src/analysis/metrics/text/entity-text.ts";
 import type { Design, Entity } from "#src/core/design/document.ts";
-import { entityName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { entityName, journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import type { DataReport, ReadReport } from "#src/core/results/data-report.ts";
 import type {
   EntityReport,
@@ -125,7 +125,7 @@ function placementRow(design: Design, data: DataReport, group: readonly Placemen
   const fillers = unique(group.map((each) => formatFilledBy(design, each.filledBy)));
   const note = [
     role === "source" && staleness.type !== "not-checked" && "Source of truth",
-    readers.length > 0 && `Read by ${formatNameList(readers.map((id) => journeyName(design, id)))}`,
+    readers.length > 0 && `Serves ${formatNameList(readers.map((id) => journeyPhrase(design, id)))}`,
   ];
   return {
     Store: nodeCell(design, nodes, joinNonEmpty(note, ". ")),
@@ -149,7 +149,7 @@ function stalenessCell(design: Design, { journeys }: DataReport, group: readonly
   const needs = readers
     .flatMap((id) => findById(journeys, id) ?? [])
     .filter((read) => isTooStale(read, first))
-    .map(({ id, consistency }) => `${journeyName(design, id)} requires ${consistency} consistency`);
+    .map(({ id, consistency }) => `${journeyWithVerb(design, id, "requires", "require")} ${consistency} consistency`);
   const isBroken = needs.length > 0 || (staleness.type === "unbounded" && staleness.cause !== "no-expiry");
   return {
     ...noted(formatStaleness(staleness), joinNonEmpty([isExample ? `For example, ${cause}` : cause, ...needs], ". ")),

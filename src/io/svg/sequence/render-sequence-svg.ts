@@ -4,7 +4,7 @@ import type { SequenceLayout, SequenceOptions } from "#src/analysis/appearance/s
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { expandBox } from "#src/core/design/geometry/box.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../../embedded-design.ts";
@@ -38,7 +38,7 @@ export function renderJourneySvg(
       readonly caption?: string | undefined;
     },
 ): string {
-  const name = `${design.name}: ${journeyName(design, sequence.journey)}`;
+  const name = `${design.name}: ${journeyLabel(design, sequence.journey)}`;
   const withRow = designWithRow(design, sequence.journey);
   const layout = layoutSequence(withRow, sequence, { showMetrics, nodes, showAsyncCalls: true });
   const heading = joinNonEmpty([title === true ? name : title, caption], "\n");

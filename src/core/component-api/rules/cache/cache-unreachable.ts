@@ -5,7 +5,7 @@ import type { FailureRule, Finding } from "../failure-rule.ts";
 import { roundUpToNice } from "../fixes.ts";
 import { findTightestSlo, isActiveSyncCall, isMet, latencySlosOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
-import { edgeFix } from "../rule-helpers.ts";
+import { edgeFix, withVerb } from "../rule-helpers.ts";
 import type { CacheReliabilitySettings } from "./cache-down.ts";
 
 export const cacheUnreachableRule: FailureRule<CacheReliabilitySettings> = {
@@ -71,7 +71,7 @@ function missedSloFinding(
   if (!worst?.isMissed) return null;
   const { journey, ms, percentile, afterMs: degradedMs } = worst;
   return {
-    title: `${journey.name} misses its latency SLO if calls from ${from.name} to ${node.name} time out`,
+    title: `${withVerb(journey, "misses its", "miss their")} latency SLO if calls from ${from.name} to ${node.name} time out`,
     nodes: [from],
     edges: [id],
     budgetImpact: degrades(minutesPerYear),

@@ -1,4 +1,5 @@
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { degrades, minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { findStaleReads } from "../stale-reads.ts";
@@ -22,7 +23,7 @@ export const staleCacheRule: FailureRule<object> = {
       title: `${node.name} serves stale data after writes`,
       budgetImpact: degrades(minutesPerAverageYear, stale.journeys),
       evidence: { stalenessMs: stale.oldestMs, staleReadsPerSecond: stale.staleReadsPerSecond },
-      impact: `After a write, ${stale.names.join(", ")} can read the old value ${duration}${rate}.`,
+      impact: `After a write, ${joinWithAnd(stale.names)} can get the old value ${duration}${rate}.`,
       detection: "Mismatches between the cache and the origin in a 0.1% sample of requests.",
       response: "Invalidate the affected keys.",
       prevention: "Invalidate or update the cache on every write, or bypass it for reads that must be fresh.",

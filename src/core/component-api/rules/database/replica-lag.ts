@@ -1,4 +1,5 @@
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { degrades, minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding, RuleContext } from "../failure-rule.ts";
 import { findStaleReads } from "../stale-reads.ts";
@@ -23,7 +24,7 @@ function checkReplicaLag({ node, design }: RuleContext<object>, advice: Partial<
     edges: replicas,
     budgetImpact: degrades(minutesPerAverageYear, journeys),
     evidence: { staleProbability: staleAfterTenMs, staleReadsPerSecond, lagMsP99 },
-    impact: `Replicas serve ${names.join(", ")}. ${lagSummary} A long transaction or write burst can raise the lag to seconds or minutes. To model that, set the lag as the network latency of the replication connection.`,
+    impact: `Replicas serve ${joinWithAnd(names)}. ${lagSummary} A long transaction or write burst can raise the lag to seconds or minutes. To model that, set the lag as the network latency of the replication connection.`,
     detection:
       lagMsP99 === null
         ? "Continuously growing replication lag."

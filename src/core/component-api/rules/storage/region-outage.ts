@@ -5,6 +5,7 @@ import { formatDowntimeAgainst } from "#src/core/util/precision.ts";
 import { downtimeMinutes, fails } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { groupOf } from "../node-queries.ts";
+import { withVerb } from "../rule-helpers.ts";
 
 export const regionOutageRule: FailureRule<object> = {
   id: "storage.region-outage",
@@ -33,7 +34,7 @@ export const regionOutageRule: FailureRule<object> = {
     const minutesPerYear = downtimeMinutes(availability);
     const regionName = region?.name ?? "one region";
     return {
-      title: `${highest.journey.name} can't meet its availability SLO with ${node.name} only in ${regionName}`,
+      title: `${withVerb(highest.journey, "can't meet its", "can't meet their")} availability SLO with ${node.name} only in ${regionName}`,
       nodes: region === undefined ? [] : [region.id],
       budgetImpact: fails(minutesPerYear, new Map(targets.map(({ journey, errorRate }) => [journey.id, errorRate]))),
       evidence: { availabilityReached: availability, availabilityTarget: highest.target, minutesPerYear },

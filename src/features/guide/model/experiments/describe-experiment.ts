@@ -1,7 +1,7 @@
 import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import type { OptimizationExperiment, SolvedExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { capitalize, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatLimitChange } from "#src/core/util/format-limit.ts";
@@ -48,7 +48,7 @@ export function describeExperimentEffects(
       ? []
       : [
           [
-            `p99 latency, ${journeyName(design, journey)}`,
+            `p99 latency, ${journeyLabel(design, journey)}`,
             formatLatencyChange(before.p99Ms, after.p99Ms).join(" → ").replaceAll(NO_VALUE, "unbounded"),
           ] as const,
         ]),

@@ -1,4 +1,4 @@
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { findPrediction, predictionId } from "../curveballs/throw-curveball.ts";
@@ -155,7 +155,7 @@ function describeRequirement(questionId: string, recording: Recording, { curveba
   const thrown = [...curveballs.values()].find(({ curveball }) => predictionId(curveball.id) === questionId);
   const journey = thrown?.curveball.journey;
   if (thrown === undefined || journey === undefined || thrown.recoveredAtMs === thrown.atMs) return "";
-  return `From now on, ${journeyName(specOf(recording), journey)} must survive this.`;
+  return `From now on, ${journeyPhrase(specOf(recording), journey)} must survive this.`;
 }
 
 const feedbackOn = ({ feedback }: FollowUpQuestion, value: CandidateAnswer): string =>

@@ -1,4 +1,4 @@
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById, joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -89,7 +89,7 @@ function withPrediction(
 
   const { journey, holds, found } = worst;
   const says = (hitsOne(curveball) && describeFailure(analyzed, effect)) || curveball.says;
-  const asks = `What happens to ${journeyName(design, journey)}, as you drew it?`;
+  const asks = `What happens to ${journeyPhrase(design, journey)}, as you drew it?`;
   const accepted = [...worst.outcomes];
   // If the author expects a cache to hold everything, as with a registry, it's fair to ignore its misses.
   if (accepted[0] === "fails" && holds && curveball.accepts === "stale") accepted.push("nothing");

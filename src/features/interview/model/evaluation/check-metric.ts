@@ -1,6 +1,6 @@
 import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
@@ -47,7 +47,7 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
   const isLimit = figure === "maxLoad" || figure === "loadLimit";
   if (sourceIds.length === 0 && !isLimit) return { holds: null, at: [], found: "The design doesn't have this metric" };
   const holds = value !== null && isWithin(value, atLeast, atMost);
-  const name = journey === undefined ? "" : `${journeyName(analyzed.design, journey)}: `;
+  const name = journey === undefined ? "" : `${journeyLabel(analyzed.design, journey)}: `;
   const base = { holds, value, at: sourceIds, found: `${name}${describeMetricValue(test, value, scenario.report)}` };
   const overload = !holds && when === undefined ? describeOverload(analyzed) : null;
   if (isLimit && overload !== null)
@@ -88,7 +88,7 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
 
 function checkVisits(test: TestOfType<"figure">, analyzed: AnalyzedDesign, base: CheckResult): CheckResult {
   const { journey = "", parts = ["any"], atMost } = test;
-  const name = journeyName(analyzed.design, journey);
+  const name = journeyLabel(analyzed.design, journey);
   const visited = summarizeNames(unique(nodeNames(analyzed.design, base.at.slice(1))));
   const route = pathOf(analyzed, journey)?.nodes ?? [];
   // An empty cache answers nothing.

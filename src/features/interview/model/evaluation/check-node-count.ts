@@ -1,6 +1,6 @@
 import { getsWritesFrom } from "#src/analysis/inference/entities/follow-writes.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { idsOf, sumBy } from "#src/core/util/collections.ts";
@@ -27,7 +27,7 @@ export function checkNodeCount(test: TestOfType<"has">, analyzed: AnalyzedDesign
   const count = sumBy(matches, (match) => match.count);
   const minCount = atLeast ?? (atMost === undefined ? 1 : 0);
   const subject =
-    scope === null ? "The design" : `${pathLabels[scope.reached]} of "${journeyName(design, scope.journey)}"`;
+    scope === null ? "The design" : `${pathLabels[scope.reached]} of ${journeyPhrase(design, scope.journey)}`;
   if (matches.length === 0) {
     const used = findReachedNodes(analyzed, journey ?? "", "either");
     const [idle] = declaredRolesIn(analyzed, parts).flatMap(({ nodes }) =>

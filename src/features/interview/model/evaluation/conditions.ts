@@ -1,8 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyRequests, journeyWithVerb } from "#src/core/design/names.ts";
 import { availabilityTargetOf, budgetOf } from "#src/core/design/slo-targets.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import {
@@ -42,7 +43,7 @@ function worksCondition(spec: Design, journey: string, entities: readonly Questi
     id: `answered-${journey}`,
     dimension: "structure",
     from: "junior",
-    says: `"${journeyName(spec, journey)}" requests ${reaches}succeed`,
+    says: `${capitalize(journeyRequests(spec, journey))} ${reaches}succeed`,
     test:
       needed.length === 0
         ? succeeds
@@ -97,7 +98,7 @@ function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDe
       `any-one-${id}`,
       "failure",
       "senior",
-      `"${journeyName(spec, id)}" has no single point of failure`,
+      `${journeyWithVerb(spec, id, "has", "have")} no single point of failure`,
       survivesOne(id, "own"),
     );
   // Default failure rates must not decide a sketch's result, so its availability follows from its redundancy.

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
 import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
@@ -86,7 +86,7 @@ export function describeCorrections(recording: Recording): readonly string[] {
   return corrections.map((event) => {
     const subject =
       event.type === "path"
-        ? `route of "${journeyName(specOf(recording), event.journey)}"`
+        ? `route of ${journeyPhrase(specOf(recording), event.journey)}`
         : `role "${roleName(recording.question, event.role)}"`;
     const names = nodeNames(lastDesign(recording), event.nodes).join(", ") || "none";
     return `The ${event.by === candidate ? "candidate" : "interviewer"} corrected the ${subject}: ${names}.`;

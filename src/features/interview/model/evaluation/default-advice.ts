@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { QuestionMetricName, Test } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -42,13 +42,13 @@ export function defaultAdvice(test: Test, { at }: CheckResult, analyzed: Analyze
       const what = formatPatterns(analyzed, test.parts);
       if (test.atMost !== undefined) return `Reduce the ${what} count to ${test.atMost}.`;
       const path = test.reached === "later" ? "the async path" : "the route";
-      const location = test.journey === undefined ? "the design" : `${path} of "${journeyName(design, test.journey)}"`;
+      const location = test.journey === undefined ? "the design" : `${path} of ${journeyPhrase(design, test.journey)}`;
       return `Add the missing ${what} to ${location}.`;
     }
     case "loss": {
       const failed = at.find((id) => design.nodes.has(id));
       const name = failed === undefined ? `the ${formatPatterns(analyzed, test.parts)}` : nodeName(design, failed);
-      return `Make "${journeyName(design, test.journey)}" work without ${name}: call it asynchronously, cache its results, or add a fallback.`;
+      return `Make ${journeyPhrase(design, test.journey)} work without ${name}: call it asynchronously, cache its results, or add a fallback.`;
     }
     case "setting":
       return `Change the ${formatPatterns(analyzed, test.parts)}'s settings to meet this requirement.`;

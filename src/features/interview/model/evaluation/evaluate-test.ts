@@ -3,7 +3,7 @@ import { isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
 import { formatSlo, missedSlos } from "#src/analysis/metrics/text/format-verdict.ts";
 import { openHints, openRisks } from "#src/analysis/risks/open-risks.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyWithVerb } from "#src/core/design/names.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";
@@ -103,11 +103,11 @@ export function findUnconnectedJourney(analyzed: AnalyzedDesign): string | null 
   const { design, report, requiredJourneys } = analyzed;
   for (const id of requiredJourneys) {
     const journey = itemById(report.journeys, id);
-    if (journey === undefined) return `The design has no "${journeyName(design, id)}" journey`;
+    if (journey === undefined) return `The design has no “${journeyLabel(design, id)}” journey`;
     const isServed = [...journey.breakdown.map(({ node }) => node), ...(pathOf(analyzed, id)?.laterNodes ?? [])].some(
       (node) => !isIn(design, node, "source"),
     );
-    if (!isServed) return `"${journeyName(design, id)}" isn't connected to any component yet`;
+    if (!isServed) return `${journeyWithVerb(design, id, "isn't", "aren't")} connected to any component yet`;
   }
   return null;
 }

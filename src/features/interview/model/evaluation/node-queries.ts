@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeNames } from "#src/core/design/names.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
@@ -21,7 +21,8 @@ export const sourcesOf = (design: Design, id: string): readonly DesignNode[] =>
 
 export const namesOf = (design: Design, ids: readonly string[]): string => summarizeNames(nodeNames(design, ids));
 
-export const quoteJourney = (design: Design, id: string): string => `"${journeyName(design, id)}"`;
+/** Quotes even "Reads", so that the journey takes a singular verb. */
+export const quoteJourney = (design: Design, id: string): string => `“${journeyLabel(design, id)}”`;
 
 /** Returns true if calls lead from the journey's source to a handler. Doesn't check metrics. */
 export function isJourneyConnected(design: Design, journey: string): boolean {

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeNames } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import type { EventOf } from "../round/events.ts";
 
@@ -59,7 +59,7 @@ export function describeReading(design: Design, { paths, roles }: SketchReading)
   return [
     ...paths.map(
       ({ journey, nodes, laterNodes }) =>
-        `Route of "${journeyName(design, journey)}": ${names(nodes)}${laterNodes.length === 0 ? "" : `; async: ${names(laterNodes)}`}`,
+        `Route of ${journeyPhrase(design, journey)}: ${names(nodes)}${laterNodes.length === 0 ? "" : `; async: ${names(laterNodes)}`}`,
     ),
     ...roles.map(({ name, nodes, candidates, isUnclear, entity }) => {
       if (entity !== undefined)

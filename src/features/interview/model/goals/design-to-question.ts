@@ -3,10 +3,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { descending, excluding, groupBy, indexById, unique } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";
@@ -36,14 +36,14 @@ export function designToQuestion(
   if (analyzed === null || reports.length === 0) return fail("A question needs a journey with a rate and a route.");
   const spec = { ...design, journeys: indexById(reports.flatMap(({ id }) => design.journeys.get(id) ?? [])) };
   const base = goalsToQuestion(spec, request.goals);
-  const names = (ids: readonly string[]): string => joinWithAnd(ids.map((id) => `“${journeyName(design, id)}”`));
+  const names = (ids: readonly string[]): string => joinWithAnd(ids.map((id) => journeyPhrase(design, id)));
   const hourly = (rate: number): string => `${formatCount(rate * 3600)} requests`;
   const load = reports.map(({ id, offeredPerSecond }) => `${hourly(offeredPerSecond)} for ${names([id])}`);
   const data = findDataFlows(analyzed, names);
   const calls = findThirdPartyCalls(analyzed, names).filter(({ id }) => !droppedIds.includes(id));
   const scope = [
     ...data.map(({ name, neededBy }) =>
-      neededBy.length > 0 ? `${names(neededBy)} must read ${name}.` : `The ${name} must be stored.`,
+      neededBy.length > 0 ? `${capitalize(names(neededBy))} must read ${name}.` : `The ${name} must be stored.`,
     ),
     ...calls.map(({ says }) => `${says}.`),
   ].join(" ");

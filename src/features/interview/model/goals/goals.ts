@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { idSchema, listOf, nonNegative, type Parsed, recordOf } from "#src/core/design/schema-builders.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
@@ -67,13 +67,13 @@ function conditionOf(goal: Goal, design: Design): Omit<Condition, "id" | "from">
     case "survives":
       return {
         dimension: "failure",
-        says: `"${journeyName(design, goal.journey)}" has no single point of failure`,
+        says: `${journeyWithVerb(design, goal.journey, "has", "have")} no single point of failure`,
         test: { type: "loss", extent: "one", parts: ["any"], journey: goal.journey, atWorst: "degraded" },
       };
     case "answers":
       return {
         dimension: "scale",
-        says: `The p99 latency of "${journeyName(design, goal.journey)}" is at most ${formatDurationMs(goal.amount)}`,
+        says: `The p99 latency of ${journeyPhrase(design, goal.journey)} is at most ${formatDurationMs(goal.amount)}`,
         test: { type: "figure", figure: "p99Ms", journey: goal.journey, atMost: goal.amount },
       };
   }

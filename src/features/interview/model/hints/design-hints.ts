@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { ascending, findById } from "#src/core/util/collections.ts";
 import type { EvaluatedCondition } from "../evaluation/conditions.ts";
 import type { PathState } from "../evaluation/confirmations.ts";
@@ -96,7 +96,7 @@ function describeUnmet(recording: Recording, condition: EvaluatedCondition): Pro
   const subject =
     journey === undefined || otherJourneys.length > 0
       ? ""
-      : `Think about "${journeyName(specOf(recording), journey)}". `;
+      : `Think about ${journeyPhrase(specOf(recording), journey)}. `;
   return {
     item,
     cause: result.cause ?? item,

@@ -1,6 +1,6 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { ascending, findById, groupBy } from "#src/core/util/collections.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
 import { roleName } from "../questions/question-entities.ts";
@@ -57,7 +57,7 @@ function describeEvent(event: InterviewEvent, recording: Recording): Partial<Tim
       return { kind: "reveal", relatedIds: event.at ?? [] };
     case "path":
       return {
-        text: `Route ${event.isCorrection ? "corrected" : "confirmed"}: ${journeyName(specOf(recording), event.journey)}`,
+        text: `Route ${event.isCorrection ? "corrected" : "confirmed"}: ${journeyLabel(specOf(recording), event.journey)}`,
         relatedIds: [...event.nodes, ...event.edges],
       };
     case "role": {

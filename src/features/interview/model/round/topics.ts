@@ -1,5 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { hasOwnJourneys, type Question, type Topic } from "../questions/question.ts";
@@ -76,6 +76,6 @@ function describeTargets(topic: Topic, spec: Design): string {
 
 function byJourney(spec: Design, describe: (journey: Journey) => string): string {
   return [...spec.journeys.values()]
-    .flatMap((journey) => (describe(journey) === "" ? [] : `${journeyName(spec, journey.id)}: ${describe(journey)}.`))
+    .flatMap((journey) => (describe(journey) === "" ? [] : `${journeyLabel(spec, journey.id)}: ${describe(journey)}.`))
     .join(" ");
 }

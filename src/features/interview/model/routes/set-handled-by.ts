@@ -5,7 +5,7 @@ import { passThroughPath } from "#src/analysis/paths/pass-through-path.ts";
 import { routeThrough } from "#src/analysis/paths/route-through.ts";
 import { applyEach, type CommandResult, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { succeed } from "#src/core/util/result.ts";
 
 /** Sends all of a journey's requests to one service. Null confirms the current guess. */
@@ -21,7 +21,7 @@ export const setHandledBy: Command<{ readonly journeyId: string; readonly handle
     return rejectRouteEdit(design, journeyId, message);
   }
   if (toId !== null && handledByOf(design, journeyId)?.isPerCall) {
-    const message = `${journeyName(design, journeyId)} makes several calls. Trace its path to change them.`;
+    const message = `${journeyWithVerb(design, journeyId, "makes", "make")} several calls. Trace the path to change them.`;
     return rejectRouteEdit(design, journeyId, message);
   }
   const routed =

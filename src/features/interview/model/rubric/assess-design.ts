@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import { awaitsPrediction, findPrediction } from "../curveballs/throw-curveball.ts";
@@ -84,7 +84,7 @@ function describeNoAttempt({ question }: Recording): Partial<DraftItem> {
 
 /** The evaluation leaves a journey without a path undecided, but in a final design that's a miss. */
 function describePathProblem(design: Design, recording: Recording, path: PathState): Partial<DraftItem> {
-  const name = `“${journeyName(specOf(recording), path.journey)}”`;
+  const name = journeyPhrase(specOf(recording), path.journey);
   if (needsConfirmation(path)) {
     return {
       evidence: `The route of ${name} wasn't confirmed, so the checks that depend on it aren't assessed.`,
@@ -96,8 +96,8 @@ function describePathProblem(design: Design, recording: Recording, path: PathSta
   const source = design.journeys.get(path.journey)?.source;
   return {
     isMet: false,
-    evidence: `${name} doesn't reach a component that can serve it.`,
-    advice: `Draw a route for ${name}, from its client to the component that serves it.`,
+    evidence: `${journeyWithVerb(specOf(recording), path.journey, "doesn't", "don't")} reach a component that can serve it.`,
+    advice: `Draw a route for ${name}, from the client to the component that serves it.`,
     cause: `unconnected ${path.journey}`,
     at: source === undefined ? [] : [source],
   };

@@ -89,8 +89,8 @@ export function checkEndpoints(design: Design, spec: Design, question: Question)
   const advice = "Decide how a client starts each journey: with a request, an open connection, or an event.";
   if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice };
   return count + missing.length === journeys.length
-    ? { isMet: false, evidence: `Your API has no endpoint for ${quoteNames(missing)}.`, advice }
-    : { isMet: null, evidence: `Make sure that your API covers ${quoteNames(missing)}.`, advice };
+    ? { isMet: false, evidence: `Your API has no endpoint for ${quoteNames(spec, missing)}.`, advice }
+    : { isMet: null, evidence: `Make sure that your API covers ${quoteNames(spec, missing)}.`, advice };
 }
 
 /** A write journey can include a GET, such as polling a job's status, as long as another endpoint makes the write. */

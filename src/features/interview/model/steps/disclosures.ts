@@ -1,5 +1,5 @@
 import type { Design, Journey, Requirements } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { mapJourneys } from "../questions/map-design.ts";
 import { hasOwnJourneys, type Topic } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
@@ -102,7 +102,7 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
     });
   }
   for (const event of pendingRoutes(recording.events)) {
-    const label = `Save the route of ${journeyName(spec, event.journey)}`;
+    const label = `Save the route of ${journeyPhrase(spec, event.journey)}`;
     all.push({ cause: routeCause(event), label, apply: (design) => withRoute(design, event), isUndoable: true });
   }
   const disclosed = new Set(eventsOf(recording.events, "design").map(({ cause }) => cause));

@@ -1,5 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { Check } from "../round/assessment.ts";
@@ -40,10 +40,10 @@ export function checkFeatures({ start, question }: Recording, round: Round, desi
     evidence:
       missed.length === 0
         ? "Your requirements cover the main features."
-        : `Make sure that your design covers ${quoteNames(missed)}.`,
+        : `Make sure that your design covers ${quoteNames(start, missed)}.`,
     advice: "Name the main read and the main write first, because they shape the design.",
   };
 }
 
-export const quoteNames = (journeys: readonly Journey[]): string =>
-  joinWithAnd(journeys.map((journey) => `“${recordName(journey)}”`));
+export const quoteNames = (spec: Design, journeys: readonly Journey[]): string =>
+  joinWithAnd(journeys.map(({ id }) => journeyPhrase(spec, id)));

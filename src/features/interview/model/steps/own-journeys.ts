@@ -5,7 +5,7 @@ import type { Command, Design, DesignNode, Journey } from "#src/core/design/docu
 import { promptRule } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyLabel, recordName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
 import { findById, indexById, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf } from "#src/core/util/format.ts";
@@ -111,8 +111,8 @@ export function withTraffic(question: Question, traffic: Design): Question {
     return { ...omit(journey, "guessed"), id: ownJourneyId(index), source: sender.id };
   });
   const nodes = [...given, ...[...senders.values()].filter(({ id }) => !findById(given, id))];
-  const rates = journeys.map(
-    (journey) => `${recordName(journey)}: ${formatRateOf(journey.ratePerSecond ?? 0)} at peak.`,
+  const rates = [...traffic.journeys.values()].map(
+    (journey) => `${journeyLabel(traffic, journey.id)}: ${formatRateOf(journey.ratePerSecond ?? 0)} at peak.`,
   );
   const load = { says: rates.join(" ").slice(0, limits.textFieldLength) };
   return { ...question, board: { ...spec, nodes, journeys }, facts: { load, ...question.facts } };

@@ -2,7 +2,7 @@ import { type ReactElement, useState } from "react";
 import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
@@ -99,7 +99,7 @@ function CorrectionDialog({
         ))}
         {paths.map(({ journey }) => (
           <fieldset key={journey}>
-            <legend>Route of {journeyName(design, journey)}</legend>
+            <legend>Route of {journeyPhrase(design, journey)}</legend>
             {renderCalls(drafts.get(journey) ?? design, journey, (edited) => edit(journey, edited))}
           </fieldset>
         ))}

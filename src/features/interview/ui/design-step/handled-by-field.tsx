@@ -1,5 +1,5 @@
 import { formatHandlers, handledByOf } from "#src/analysis/paths/handled-by.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase } from "#src/core/design/names.ts";
 import { describeMovedJourneys } from "#src/editor/shared/journeys/moved-journeys.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
@@ -15,14 +15,17 @@ export function HandledByField({ journeyId }: { readonly journeyId: string }) {
   const handledBy = handledByOf(design, journeyId);
   if (handledBy === null) return null;
   const { choices, current, isGuess, isPerCall } = handledBy;
-  const name = journeyName(design, journeyId);
+  const name = journeyLabel(design, journeyId);
   // A guess is an option of its own, so that picking the same service confirms it.
   const value = isGuess || current.length > 1 ? "" : (current[0]?.id ?? "");
   const summary = `${isGuess ? "Guess: " : ""}${formatHandlers(handledBy)}`;
   const options = optionsById(choices, ({ label }) => label);
 
   function choose(handlerId: string): void {
-    session.runOrNotify(`Set the service of ${name}`, setHandledBy, { journeyId, handlerId });
+    session.runOrNotify(`Set the service of ${journeyPhrase(design, journeyId)}`, setHandledBy, {
+      journeyId,
+      handlerId,
+    });
     const moved = describeMovedJourneys(design, session.getDesign(), journeyId);
     if (moved !== "") session.notify("info", moved);
   }

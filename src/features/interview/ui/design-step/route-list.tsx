@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
@@ -28,7 +28,7 @@ export function RouteList({ paths }: { readonly paths: readonly PathState[] }): 
               aria-expanded={isOpen}
               onClick={() => selectJourney(session, isOpen ? null : journey)}
             >
-              <b translate="no">{journeyName(design, journey)}</b> <RouteText {...state} />
+              <b translate="no">{journeyLabel(design, journey)}</b> <RouteText {...state} />
             </button>
             {isOpen && (
               <div>

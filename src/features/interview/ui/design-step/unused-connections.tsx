@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -31,7 +31,7 @@ export function UnusedConnections({ edge, choices }: RouteQuestion): ReactElemen
       <Replies>
         {choices.map((ids) => (
           <Button key={ids.join()} onClick={() => join(edge.id, ids)}>
-            Add to {joinWithAnd(ids.map((id) => journeyName(design, id)))}
+            Add to {joinWithAnd(ids.map((id) => journeyPhrase(design, id)))}
           </Button>
         ))}
         <Button variant="quiet" onClick={() => interviewer.dismissEdge(edge.id)}>

@@ -1,5 +1,5 @@
 import { type SubmitEvent, useEffect, useRef, useState } from "react";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { useDesign } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -63,7 +63,7 @@ export function GoalForm({ onAdd, onCancel }: { readonly onAdd: (goal: Goal) => 
         <SelectField
           label="Journey"
           value={journey}
-          options={journeys.map((value) => ({ value, label: journeyName(design, value) }))}
+          options={journeys.map((value) => ({ value, label: journeyLabel(design, value) }))}
           onChange={setSelectedJourney}
         />
       )}

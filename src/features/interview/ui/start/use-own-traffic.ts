@@ -1,6 +1,6 @@
 import { useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { recordName } from "#src/core/design/names.ts";
+import { journeyWithVerb } from "#src/core/design/names.ts";
 import { hasOwnJourneys, type Question } from "#src/features/interview/model/questions/question.ts";
 import { guessTraffic, withTraffic } from "#src/features/interview/model/steps/own-journeys.ts";
 
@@ -35,7 +35,9 @@ export function useOwnTraffic(given: Question | null, key: string): OwnTraffic {
     return {
       question: withTraffic(given, traffic),
       editor: { traffic, onChange, onReset: edited ? () => onChange(null) : null },
-      problem: idle ? `“${recordName(idle)}” has no traffic. Enter a rate, or delete the journey.` : null,
+      problem: idle
+        ? `${journeyWithVerb(traffic, idle.id, "has", "have")} no traffic. Enter a rate, or delete the journey.`
+        : null,
     };
   }, [given, key, edits]);
 }

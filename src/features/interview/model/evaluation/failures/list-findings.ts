@@ -12,7 +12,7 @@ import {
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import { deployedBase, evaluateVariant } from "#src/analysis/what-if/variant.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyClause, journeyPhrase, journeyRequests, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
@@ -69,7 +69,7 @@ export function listFindings(solved: SolvedFailure, path: JourneyPath, isDurable
     goneWithout: onPath(consequence.goneWithout),
     fallbacks: targetsOf(solved.effects).some((id) => nodesOn(path).includes(id)) ? consequence.fallbacks : [],
   };
-  const name = journeyName(design, path.journey);
+  const name = journeyPhrase(design, path.journey);
   const isWrite = design.journeys.get(path.journey)?.operation === "write";
   const situation = { ...solved, consequence: own, path, name, isWrite, isDurable };
   const lasting = findLastingImpact(situation);
@@ -80,12 +80,18 @@ export function listFindings(solved: SolvedFailure, path: JourneyPath, isDurable
   const details = describeFallbacks(design, { ...own, dropped: [] });
   if (later.length === 0) return [survive(situation, details)];
   return later.map((finding, index) =>
-    index === 0 ? { ...finding, text: `${name} succeeds. ${finding.text}` } : finding,
+    index === 0
+      ? { ...finding, text: `${journeyWithVerb(design, path.journey, "succeeds", "succeed")}. ${finding.text}` }
+      : finding,
   );
 }
 
-function survive({ name, path, consequence: { loss } }: Situation, details: readonly string[]): Finding {
-  const finding = { impact: "nothing", holds: true, text: [`${name} keeps working.`, ...details].join(" ") } as const;
+function survive({ design, path, consequence: { loss } }: Situation, details: readonly string[]): Finding {
+  const finding = {
+    impact: "nothing",
+    holds: true,
+    text: [`${journeyWithVerb(design, path.journey, "keeps", "keep")} working.`, ...details].join(" "),
+  } as const;
   // The result omits the requests in progress on a failed instance, and the delay of replicas and polling jobs.
   if (loss.scope === "instance" && nodesOn(path).includes(loss.target)) return { ...finding, alsoTrue: "failover" };
   const pauses = loss.scope === "part" && path.laterNodes.includes(loss.target) && details.length === 0;
@@ -143,13 +149,16 @@ function tolerateMisses(
   return { holds, text: [...sentences, ...tolerance].join(" ") };
 }
 
-function findFailover({ design, consequence, path, name }: Situation): Finding | null {
+function findFailover({ design, consequence, path }: Situation): Finding | null {
   const { transition: brief = consequence.interruption } = consequence;
   if (brief === null) return null;
   const phases = (brief.phases ?? [brief]).flatMap(({ journeys }) => findById(journeys, path.journey) ?? []);
   if (phases.length === 0) return null;
   const failed = countErrors(brief, (journey) => (journey.id === path.journey ? addedFailuresPerSecond(journey) : 0));
-  const harm = failed >= 1 ? `${formatCount(Math.round(failed))} ${name} requests fail` : `${name} is slow`;
+  const harm =
+    failed >= 1
+      ? `${formatCount(Math.round(failed))} ${journeyRequests(design, path.journey)} fail`
+      : `${journeyClause(design, path.journey, "is", "are")} slow`;
   const limitMs = design.requirements.recoveryTimeObjectiveMs ?? maxFailoverMs;
   const holds = brief.lastsMs <= limitMs;
   const tolerance = holds ? "A short failover is acceptable." : `It must take at most ${formatDurationMs(limitMs)}.`;

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -80,7 +80,7 @@ function findServiceCallEnds(design: Design, path: readonly string[]): readonly 
 
 export function offRouteFailure({ design }: AnalyzedDesign, id: string, journey: string | undefined): CheckResult {
   const name = nodeName(design, id);
-  const route = journey === undefined ? "the route that needs it" : `the route of "${journeyName(design, journey)}"`;
+  const route = journey === undefined ? "the route that needs it" : `the route of ${journeyPhrase(design, journey)}`;
   return {
     holds: false,
     at: journey === undefined ? [id] : [id, journey],
