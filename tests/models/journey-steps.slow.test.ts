@@ -4,7 +4,7 @@ import { reportAt } from "#src/analysis/compile/analyze.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
 import {
   describeStep,
-  formatStepLatency,
+  formatStepTime,
   type JourneySteps,
   journeySteps,
   journeyToFeature,
@@ -56,7 +56,7 @@ function services(times: Readonly<Record<string, number>>, calls: Readonly<Recor
 
 const plain = (text: string): string => text.replace(/\s/gu, " ");
 const summaryOf = ({ steps }: JourneySteps): readonly string[] =>
-  steps.map((step) => plain(`${step.label} ${step.nodeId} ${formatStepLatency(step)}`).trim());
+  steps.map((step) => plain(`${step.label} ${step.nodeId} ${formatStepTime(step)}`).trim());
 
 describe("journey steps", () => {
   it.each(templates.map(({ id }) => id))("add up to the mean latency of every journey in %s", async (id) => {
@@ -76,7 +76,7 @@ describe("journey steps", () => {
   it("count only the slower of two parallel calls", () => {
     const calls = { "client a": {}, "a b": { order: 1 }, "a c": { order: 1 }, "a d": { order: 2 } };
     const steps = stepsOf(reportOf(services({ a: 4, b: 9, c: 39, d: 2 }, calls)));
-    expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2 b (10 ms)", "3 c +40 ms", "4 d +3 ms"]);
+    expect(summaryOf(steps)).toEqual(["1 a 5 ms", "2 b (10 ms)", "3 c 40 ms", "4 d 3 ms"]);
     expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 45]);
     expect(steps.slowest?.nodeId).toBe("c");
   });
@@ -92,7 +92,7 @@ describe("journey steps", () => {
   it("count a rare, slow parallel call for the requests that wait for it", () => {
     const calls = { "client a": {}, "a b": { order: 1 }, "a c": { order: 1, calls: 0.05 }, "a d": { order: 2 } };
     const steps = stepsOf(reportOf(services({ a: 4, b: 9, c: 149, d: 2 }, calls)));
-    expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2 b +9.5 ms", "3 c +7.5 ms", "4 d +3 ms"]);
+    expect(summaryOf(steps)).toEqual(["1 a 5 ms", "2 b 9.5 ms", "3 c 7.5 ms", "4 d 3 ms"]);
     expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 22]);
   });
 
@@ -118,7 +118,7 @@ describe("journey steps", () => {
       { a: 4, b: 9, c: 19, d: 99 },
       { "client a": {}, "a b": quorum, "a c": quorum, "a d": quorum },
     );
-    expect(summaryOf(stepsOf(reportOf(design)))).toEqual(["1 a +5 ms", "2 b (10 ms)", "3 c +20 ms", "4 d (100 ms)"]);
+    expect(summaryOf(stepsOf(reportOf(design)))).toEqual(["1 a 5 ms", "2 b (10 ms)", "3 c 20 ms", "4 d (100 ms)"]);
   });
 
   it("weight a component by the requests that visit it", () => {
@@ -132,21 +132,21 @@ describe("journey steps", () => {
   it("include async work in the path but not in the latency", () => {
     const calls = { "client a": {}, "a b": { mode: "asynchronous" }, "b c": {} };
     const steps = stepsOf(reportOf(services({ a: 4, b: 50, c: 50, unused: 1 }, calls)));
-    expect(summaryOf(steps)).toEqual(["1 a +5 ms"]);
+    expect(summaryOf(steps)).toEqual(["1 a 5 ms"]);
     expect([...steps.nodeIds]).toEqual(["client", "a", "b", "c"]);
     expect([...steps.edgeIds]).toEqual(["client-a", "a-b", "b-c"]);
   });
 
   it("include a fallback only if it's used, and charge a timeout to the call that timed out", () => {
     const calls = { "client a": {}, "a b": { timeoutMs: 50 }, "a c": { condition: "fallback" } };
-    expect(summaryOf(stepsOf(reportOf(services({ a: 4, b: 9, c: 2 }, calls))))).toEqual(["1 a +5 ms", "2 b +10 ms"]);
+    expect(summaryOf(stepsOf(reportOf(services({ a: 4, b: 9, c: 2 }, calls))))).toEqual(["1 a 5 ms", "2 b 10 ms"]);
     const slow = stepsOf(reportOf(services({ a: 4, b: 500, c: 2 }, calls)));
-    expect(summaryOf(slow)).toEqual(["1 a +5 ms", "2 b +50 ms", "3 c +3 ms"]);
+    expect(summaryOf(slow)).toEqual(["1 a 5 ms", "2 b 50 ms", "3 c 3 ms"]);
   });
 
   it("add up in a call loop", () => {
     const report = reportOf(services({ a: 4, b: 9 }, { "client a": {}, "a b": { calls: 0.5 }, "b a": {} }));
-    expect(summaryOf(stepsOf(report))).toEqual(["1 a +10 ms", "2 b +10 ms"]);
+    expect(summaryOf(stepsOf(report))).toEqual(["1 a 10 ms", "2 b 10 ms"]);
   });
 
   it("keep the path but have no latency if a component is overloaded", () => {

@@ -1,23 +1,16 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
-import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
 import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { blastRadiusAppearance } from "./blast-radius-appearance.ts";
-import {
-  type CardAppearance,
-  cardAppearance,
-  formatCardMetric,
-  sketchAppearance,
-  tagAppearance,
-  tagOf,
-} from "./card-appearance.ts";
+import { type CardAppearance, cardAppearance, formatCardMetric, sketchAppearance } from "./card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "./card-facts.ts";
-import { shownNumbers } from "./card-numbers.ts";
+import { numberRows, showsNumbers } from "./card-numbers.ts";
+import { tagAppearance, toneOf } from "./card-status.ts";
 import { indexReports } from "./edge-appearance.ts";
 import { liveAppearance } from "./live-appearance.ts";
 import { machineCount, nodeCaption } from "./node-appearance.ts";
@@ -49,7 +42,6 @@ function cardsOf(ratePerSecond: number, ...chain: readonly DesignNode[]): readon
       facts: designFactsOf(design, catalog, node.id),
       metrics: indexReports(report).nodes.get(node.id),
       reportFacts: reportFactsOf(report, node.id),
-      isBottleneck: bottleneckOf(report) === node.id,
     }),
   );
 }
@@ -57,7 +49,7 @@ function cardsOf(ratePerSecond: number, ...chain: readonly DesignNode[]): readon
 function textOf(card: CardAppearance | undefined): string {
   if (card === undefined) throw new Error("No card");
   const metrics = [card.throughput, card.status].flatMap((metric) => (metric === null ? [] : formatCardMetric(metric)));
-  return [card.caption, ...metrics, tagOf(card) ?? []].flat().join(" | ").replace(/\s/g, " ");
+  return [card.caption, ...metrics, tagAppearance(card)?.text ?? []].flat().join(" | ").replace(/\s/g, " ");
 }
 
 describe("captions", () => {
@@ -134,27 +126,39 @@ describe("metrics", () => {
     expect([card?.state, card?.bar?.state, textOf(card)]).toEqual([state, state, text]);
   });
 
-  test("a client shows its journeys, and a broker and its consumer show messages", () => {
+  test("a client shows its rate, and a broker and its consumer show messages", () => {
     const chain = ["queue", "worker"].map((kind) => ({ id: kind, kind }));
     const [source, , queue, worker] = cardsOf(5, { ...api, settings: { capacityPerSecond: 6 } }, ...chain);
-    expect(textOf(source)).toBe("Client | 5 req/s | 1 journey");
+    expect(textOf(source)).toBe("Client | 5 req/s");
     expect([queue?.throughput?.label, worker?.throughput?.label]).toEqual(["msg/s", "msg/s"]);
   });
 
-  test("a card shows its size or a client's rate, but not that it's a single machine", () => {
+  test("a card shows its count once, and nothing for a single machine", () => {
     const cards = cardsOf(50, api, { id: "cache", kind: "cache" }, { id: "db", kind: "relational-database" });
-    expect(cards.map(({ subtitle }) => subtitle)).toEqual(["50 req/s", "2 instances", "80% hit rate", ""]);
+    expect(cards.map(({ count, subtitle }) => `${count}${subtitle}`)).toEqual(["", "×2", "80% hit rate", ""]);
   });
 
   test.each([
-    [139, ["none", "own", "step"]],
-    [142, ["own", "own", "step"]],
-    [300, ["own", "own", "own"]],
-  ])("at %i of 200 req/s, the numbers at rest, on request, and on a journey are %j", (rate, shown) => {
-    const [, card] = cardsOf(rate, api);
-    expect(
-      card && [shownNumbers(card, false, false), shownNumbers(card, true, false), shownNumbers(card, false, true)],
-    ).toEqual(shown);
+    [142, "plain", false],
+    [300, "over", true],
+  ])("at %i of 200 req/s, the fill is %s, and a tiny card shows numbers: %s", (rate, tone, isShown) => {
+    const card = cardsOf(rate, api)[1] ?? expect.unreachable();
+    expect([toneOf(card), showsNumbers(card, "tiny", false)]).toEqual([tone, isShown]);
+    expect([showsNumbers(card, "least", false), showsNumbers(card, "tiny", true)]).toEqual([true, true]);
+  });
+
+  test.each([
+    ["whole", "123,000/s"],
+    ["small", "123k/s"],
+  ] as const)("at level %s, a row has space for the rate as %s", (level, rate) => {
+    const card = cardsOf(123_000, api)[1] ?? expect.unreachable();
+    const [row = []] = numberRows(card, level);
+    expect(row.map((metric) => metric && formatCardMetric(metric))).toEqual([rate, "61,500%"]);
+  });
+
+  test("a throttled component has its own fill and tag", () => {
+    const [, card] = cardsOf(500, { id: "limiter", kind: "rate-limiter", settings: { rateLimitPerSecond: 100 } });
+    expect(card && [toneOf(card), tagAppearance(card)?.text]).toEqual(["alert", "Throttled"]);
   });
 
   test("a caller that waits for an overloaded component has a colored status, but no outline or tag", () => {
@@ -165,7 +169,7 @@ describe("metrics", () => {
       { id: "worker", kind: "worker", settings: { instances: 20, holdsWorkerWhileWaiting: true } },
       database,
     );
-    expect(worker?.status?.state).toBe("near");
+    expect([worker?.throughput?.value, worker?.status?.state]).toEqual(["50", "near"]);
     expect([worker?.status?.value, worker?.state, worker && tagAppearance(worker), cause?.state]).toEqual([
       "Blocked",
       "ok",
@@ -207,7 +211,7 @@ describe("in a simulation", () => {
     [{ isDown: true, downForSeconds: 28, instancesDown: 2 }, "Down for 28 s | 0 req/s | 0 of 2 up | Down"],
     [{ isDown: true, downForSeconds: 28, hitRatio: 0 }, "Down for 28 s | 0 req/s | 0% hit rate | Down"],
   ])("a card with %j reads %j", (change, text) => {
-    const cards = cardsOf(100, api).map((card) => ({ ...card, isBottleneck: false }));
+    const cards = cardsOf(100, api);
     expect(textOf(cards.map((card) => liveAppearance(card, { ...healthy, ...change }, "req"))[1])).toBe(text);
   });
 
@@ -230,6 +234,22 @@ test.each([
   const card = blastRadiusAppearance(sketchAppearance(api, kindOf(api)), { node: api.id, ...mark });
   expect(card.state).toBe(state);
   expect(tagAppearance(card)?.text).toBe(text);
+});
+
+test("a what-if answer fills a cause in red only if it's overloaded, and shows a client's new rate", () => {
+  const [source, service] = cardsOf(100, api);
+  if (source === undefined || service === undefined) throw new Error("No card");
+  const toneAt = (utilization: number) =>
+    toneOf(blastRadiusAppearance(service, { node: api.id, role: "cause", label: "Scales late", utilization }));
+  expect([toneAt(0.68), toneAt(1.2)]).toEqual(["alert", "over"]);
+  const spike = {
+    node: client.id,
+    role: "changed",
+    label: "3× traffic",
+    utilization: null,
+    ratePerSecond: 300,
+  } as const;
+  expect(textOf(blastRadiusAppearance(source, spike))).toBe("Client | 300 req/s | 3× traffic");
 });
 
 test.each([

@@ -11,25 +11,25 @@ import {
 } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { Color } from "#src/core/design/style/style.ts";
-import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
-import { formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { isThrottled, type NodeCanvasMetrics, type NodeDemand } from "#src/core/results/loads-report.ts";
+import { formatCount, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
+import type { LimitMark } from "./limit-marks.ts";
 import { machineCount, nodeCaption, setSizeOf, zoneSpread } from "./node-appearance.ts";
 import { categoryColors, type DiagramPalette, swatchOf } from "./palette.ts";
 import { unnamedProductOf } from "./products-of.ts";
 import { type Bar, hasHotShard, shardBars, utilizationBar } from "./shard-bars.ts";
 import { type CardCategory, cardCategoryOf } from "./tile-shapes.ts";
 
-/** A number with its label, such as "63%" and "util". */
+/** A number with its label, such as "63%" and "busy". */
 export interface CardMetric {
   readonly prefix?: string;
   readonly value: string;
   readonly label: string;
-  /** For screen readers, if `label` might be truncated. */
+  /** Replaces `label` for screen readers. */
   readonly fullLabel?: string;
   readonly state?: LoadState;
   readonly isUtilization?: boolean;
@@ -44,8 +44,10 @@ export interface CardAppearance {
   readonly product?: string | undefined;
   /** The size and main settings, for screen readers and tooltips. */
   readonly caption: string;
-  /** The line below the name: a client's rate, or the caption without what goes without saying. */
+  /** The line below the name: the caption without the count and what goes without saying. */
   readonly subtitle: string;
+  /** The number of machines beside the name, such as "×8". Empty for one. */
+  readonly count?: string | undefined;
   /** Such as "3 zones". Empty unless the model spreads the component's machines. */
   readonly zones?: string;
   /** The entities that a store holds, from `dataLineOf`. */
@@ -57,8 +59,13 @@ export interface CardAppearance {
   readonly width?: number | undefined;
   readonly machineCount: number;
   readonly state: LoadState | "down";
-  readonly isBottleneck: boolean;
-  /** A client has no bar or numbers below its subtitle. */
+  /** Set with Analyze on. The card's fill then shows its status, and not its category. */
+  readonly isAnalyzed?: boolean;
+  readonly isIdle?: boolean;
+  readonly isThrottled?: boolean;
+  readonly limit?: LimitMark | undefined;
+  /** Set if the numbers are those of the selected journey. */
+  readonly journeyRole?: "step" | "slowest" | "off-path";
   readonly isSource?: boolean;
   /** Set for a database that only names its shards. It has no utilization. */
   readonly isLabel?: boolean;
@@ -69,7 +76,7 @@ export interface CardAppearance {
   /** Set for a collapsed group if only some of its components are down. */
   readonly isDegraded?: boolean;
   /** Its role in a what-if answer, which replaces any other tag. */
-  readonly mark?: TagAppearance & { readonly role: string };
+  readonly mark?: { readonly role: string; readonly text: string; readonly tone: "plain" | "near" | "over" };
   readonly throughput: CardMetric | null;
   /** Utilization, or a metric that says more about this component, such as its error rate. */
   readonly status: CardMetric | null;
@@ -82,14 +89,10 @@ interface CardInputs {
   readonly facts: DesignFacts;
   readonly metrics?: NodeCanvasMetrics | undefined;
   readonly reportFacts?: ReportFacts | undefined;
-  readonly isBottleneck?: boolean;
+  readonly limit?: LimitMark | undefined;
   /** The name of the component in `metrics.blockedBy`. */
   readonly blockerName?: string | undefined;
 }
-
-const blockedValue = "Blocked";
-/** The space beside `blockedValue` on a full card. */
-const blockerWidth = 120;
 
 export const noMetrics = { throughput: null, status: null, bar: null, shardBars: null, isBlocked: false } as const;
 
@@ -111,13 +114,12 @@ function plainAppearance(
     color: node.highlight,
     width: node.size?.width,
     state: "ok",
-    isBottleneck: false,
     ...noMetrics,
   };
 }
 
 export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: CardInputs): CardAppearance {
-  const { facts, metrics, reportFacts, isBottleneck = false } = inputs;
+  const { facts, metrics, reportFacts, limit } = inputs;
   if (facts.labeledShards !== undefined) return labelAppearance(node, kind, facts.labeledShards, metrics);
   const modeled = facts.inherited ? { ...node, settings: { ...node.settings, ...facts.inherited } } : node;
   const sized = withoutReplacedStandbys(modeled, facts.drawnReaders);
@@ -127,31 +129,25 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   const card: CardAppearance = {
     ...plainAppearance(node, kind),
     caption,
-    subtitle: count > 1 || kind.id === "undecided" ? caption : withoutDefaults(caption),
+    subtitle: kind.id === "undecided" ? caption : subtitleOf(caption, count),
+    count: formatMachineCount(count),
     zones: zoneCount > 1 ? formatUnits(zoneCount, "zone") : "",
     isSource: kind.role === "source",
     machineCount: count,
-    isBottleneck,
+    isAnalyzed: true,
+    limit,
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
   const throughput = throughputMetric(metrics.demandPerSecond, facts.rateNoun);
-  if (card.isSource) {
-    const status = { value: "", label: formatUnits(facts.journeyCount, "journey") };
-    return { ...card, subtitle: formatCardMetric(throughput), throughput, status };
-  }
+  const flowing: CardAppearance = { ...card, throughput, ...flagsOf(metrics) };
+  if (card.isSource || flowing.isIdle) return flowing;
   if (metrics.blockedBy !== undefined) {
-    const fullLabel = `by ${inputs.blockerName ?? "a dependency"}`;
-    const label = truncateToWidth(fullLabel, { size: 13 }, blockerWidth);
-    return {
-      ...card,
-      isBlocked: true,
-      status: { value: blockedValue, label, fullLabel, state: "near" },
-      bar: utilizationBar(1, "near"),
-    };
+    const blocker = inputs.blockerName ?? "a dependency";
+    return { ...blockedAppearance(flowing, blocker), subtitle: `Waits for ${blocker}`, zones: "" };
   }
-  if (metrics.capacityPerSecond === null) return { ...card, throughput, status: { value: "", label: "no limit" } };
-  const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, loadStateOf(metrics));
+  if (metrics.capacityPerSecond === null) return flowing;
+  const loaded = withUtilization(flowing, metrics.demandUtilization, loadStateOf(metrics));
   const shards = reportFacts?.shards;
   if (shards === undefined || loaded.status === null || !startsWithShards(card.caption)) return loaded;
   const isHot = hasHotShard(shards);
@@ -160,6 +156,16 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
     status: { ...loaded.status, prefix: isHot ? "Hot:" : "Max", isHot },
     shardBars: shardBars(shards),
   };
+}
+
+export function flagsOf(load: Pick<NodeDemand, "state">): Pick<CardAppearance, "isIdle" | "isThrottled"> {
+  return { isIdle: load.state === "idle", isThrottled: isThrottled(load) };
+}
+
+/** A blocked component only waits, so a utilization would point to the wrong fix. */
+export function blockedAppearance(card: CardAppearance, blocker = "a dependency"): CardAppearance {
+  const status: CardMetric = { value: "Blocked", label: "", fullLabel: `by ${blocker}`, state: "near" };
+  return { ...card, isBlocked: true, status, bar: utilizationBar(1, "near") };
 }
 
 /** A label has no machines of its own, so it shows only its traffic. */
@@ -176,16 +182,19 @@ function labelAppearance(
     subtitle: caption,
     machineCount: 1,
     isLabel: true,
+    isAnalyzed: true,
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
-  return { ...card, throughput: throughputMetric(metrics.demandPerSecond, "req") };
+  const { demandPerSecond } = metrics;
+  return { ...card, throughput: throughputMetric(demandPerSecond, "req"), isIdle: demandPerSecond === 0 };
 }
 
 export function cardColors(
-  { category, color }: CardAppearance,
+  { category, color, isAnalyzed }: CardAppearance,
   palette: DiagramPalette,
 ): ReturnType<typeof categoryColors> {
+  if (color === undefined && isAnalyzed) return { accent: palette.bar, tint: palette.panel };
   if (color === undefined) return categoryColors(category, palette);
   const { ink, fill } = swatchOf(color, palette);
   return { accent: ink, tint: fill };
@@ -204,7 +213,7 @@ export function withUtilization(
 }
 
 export function downAppearance(card: CardAppearance): CardAppearance {
-  return { ...card, ...noMetrics, state: "down", isBottleneck: false };
+  return { ...card, ...noMetrics, state: "down", limit: undefined, isIdle: false, isThrottled: false };
 }
 
 /** A slow rate uses a longer period, such as "36 req/h". */
@@ -212,6 +221,18 @@ export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateN
   if (ratePerSecond > 0 && ratePerSecond * secondsPerDay < 1) return { value: "<1", label: `${noun}/day` };
   const [value = "", period = "s"] = formatRate(ratePerSecond).split("/");
   return { value, label: `${noun}/${period}` };
+}
+
+export function formatMachineCount(machines: number): string {
+  return machines > 1 ? `×${formatCount(machines)}` : "";
+}
+
+/** Returns what a caption adds to the count of machines beside the name. */
+function subtitleOf(caption: string, machines: number): string {
+  if (machines <= 1) return withoutDefaults(caption);
+  const repeats = ["auto", ...["instance", "node", "broker"].map((noun) => formatUnits(machines, noun))];
+  const clauses = caption.replace(/^[\d,]+ × /, "").split(", ");
+  return joinClauses(...clauses.filter((clause) => !repeats.includes(clause)));
 }
 
 /** Keeps the clauses of a single machine's caption that have news: "80% hit rate", but not "1 node" or "Managed". */
@@ -239,32 +260,8 @@ export function withHitRate(caption: string, hitRatio: number): string {
   return joinClauses(...others, formatHitRate(hitRatio));
 }
 
-export type CardTag = "Overloaded" | "Degraded" | "Down" | "Changed";
-
-export function tagOf({ state, isDegraded }: CardAppearance): CardTag | null {
-  if (state === "down") return "Down";
-  if (state === "over") return "Overloaded";
-  return isDegraded === true ? "Degraded" : null;
-}
-
-export interface TagAppearance {
-  readonly icon: CardTag;
-  readonly text: string;
-  readonly state: LoadState;
-}
-
-export function tagAppearance(card: CardAppearance): TagAppearance | null {
-  if (card.mark !== undefined) return card.mark;
-  // A client has no other space for its error rate.
-  if (card.isSource && card.status?.state === "over")
-    return { icon: "Degraded", text: formatCardMetric(card.status), state: "over" };
-  const tag = tagOf(card);
-  return tag && { icon: tag, text: tag, state: "over" };
-}
-
-/** Drops the text that fits only in a full card's own row. */
-export function shortMetric(metric: CardMetric): CardMetric {
-  return { ...metric, prefix: "", ...(metric.value === blockedValue && { label: "" }) };
+export function withoutHitRate(caption: string): string {
+  return joinClauses(...caption.split(", ").filter((clause) => !clause.endsWith(hitRateLabel)));
 }
 
 export function formatCardMetric({ prefix = "", value, label }: CardMetric): string {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { containsBox, overlaps } from "#src/core/design/geometry/box.ts";
+import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { cardHeightFor, layoutCard } from "./card-content.ts";
 import { cardScales, detailLevels } from "./card-layout.ts";
 
@@ -23,26 +24,38 @@ test.each([
   { name: "Orders DB", data: "Order · about 2 s behind" },
   { name: "Customer notification preferences", data: "Order, OrderItem, Payment, by customer_id; Refund" },
   { name: "Orders DB", data: "Order, by user_id", description: "Never drops a paid order" },
-])("fits all of $data on a card of the default size, and keeps its caption", (store) => {
+])("fits all of $data on a card of the default size, and a sketch keeps its caption", (store) => {
   for (const isSketch of [true, false]) {
     const text = { ...store, subtitle: "8 shards" };
     const content = layoutCard(text, { width: 194, height: 76 }, { level: "whole", isSketch });
     expect(content.data.lines.join(" ")).toBe(store.data);
-    expect(content.caption + content.lastLine).toBe("8 shards");
+    expect(content.caption).toBe(isSketch ? "8 shards" : "");
     expect(containsBox({ x: 0, y: 0, width: 194, height: isSketch ? 76 : 53 }, content.text)).toBe(true);
   }
 });
 
-test.each(detailLevels)("shows the icon for every name or for none at level %s", (level) => {
-  const tileOf = (name: string) =>
-    layoutCard({ name, subtitle: "" }, { width: 194, height: 76 }, { level, isSketch: false }).tile;
-  expect(new Set(names.map((name) => tileOf(name)?.width)).size).toBe(1);
-  expect(tileOf("Application Load Balancer")).toEqual(tileOf("API"));
+test.each(detailLevels)("keeps the icon and the count inside the card and off the name at level %s", (level) => {
+  const size = { width: 194, height: 76 };
+  const options = { level, isSketch: false, keepsIcon: true };
+  for (const name of [...names, "Recommendation service"]) {
+    const content = layoutCard({ name, subtitle: "", count: "×160" }, size, options);
+    const { lines, fontSize, lineHeight } = content.name;
+    for (const box of [content.tile, content.count].filter((part) => part !== null)) {
+      expect(containsBox({ x: 0, y: 0, ...size }, box), name).toBe(true);
+      lines.forEach((line, index) => {
+        const y = content.text.y + index * lineHeight;
+        const lineBox = { x: content.text.x, y, width: textWidth(line, fontSize, 600), height: lineHeight };
+        expect(overlaps(box, lineBox), name).toBe(false);
+      });
+    }
+  }
 });
 
-test("keeps a client's rate below its description", () => {
-  const client = { name: "Fans", description: "Web", subtitle: "90 req/s", isSource: true };
-  expect(layoutCard(client, { width: 194, height: 76 }, { ...sketch, isSketch: false }).caption).toBe("90 req/s");
+test("moves the count below a name that fills its line", () => {
+  const layOut = (name: string) =>
+    layoutCard({ name, subtitle: "", count: "×160" }, { width: 194, height: 76 }, { level: "medium", isSketch: false });
+  expect(layOut("API")).toMatchObject({ caption: "", count: { x: expect.any(Number) } });
+  expect(layOut("Checkout service")).toMatchObject({ caption: "×160", count: null });
 });
 
 const sizes = [120, 194, 400].flatMap((width) =>
@@ -62,15 +75,14 @@ test.each(sizes)("keeps the content inside a card of $width × $height, above it
   }
 });
 
-test.each(detailLevels)("shows a store's data if it shows a client's rate at level %s", (level) => {
+test.each(detailLevels)("shows a store's data only at a legible size at level %s", (level) => {
   const [size, options] = [
     { width: 194, height: 76 },
     { level, isSketch: false },
   ];
-  const client = layoutCard({ name: "Bidders", subtitle: "25 req/s", isSource: true }, size, options);
   for (const name of ["Lot search", "Invoice archive store"]) {
     const { data, text } = layoutCard({ name, subtitle: "", data: "Lot · about 1 s behind" }, size, options);
-    expect(data.lines.join(" ")).toBe(client.caption === "" ? "" : "Lot · about 1 s behind");
+    expect(data.lines.join(" ")).toBe(level === "least" || level === "tiny" ? "" : "Lot · about 1 s behind");
     expect(data.fontSize).toBeGreaterThanOrEqual(11);
     expect(text.height).toBeLessThanOrEqual(cardScales[level].headerHeight);
   }

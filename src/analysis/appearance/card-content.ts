@@ -4,11 +4,11 @@ import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { StyleValue } from "#src/core/design/style/style.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import {
   type CaptionSource,
   cardScales,
   columnsOf,
-  fitCaption,
   hasMetricText,
   headerColumns,
   layoutCaption,
@@ -28,6 +28,7 @@ interface CardText extends CaptionSource {
   readonly name: string;
   readonly description?: string | undefined;
   readonly data?: string | undefined;
+  readonly count?: string | undefined;
   readonly cardStyle?: StyleValue<"cardStyle"> | undefined;
 }
 
@@ -42,8 +43,8 @@ interface CardContent {
   readonly description: FittedText;
   readonly data: FittedText;
   readonly caption: string;
-  /** Shares its space with the card's numbers. */
-  readonly lastLine: string;
+  /** The box of the machine count, whose text is at its right end. Null if the name leaves no space. */
+  readonly count: Box | null;
 }
 
 /** Returns the height at which a card shows its whole description. The default height has space for one line. */
@@ -69,32 +70,52 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
     height: standard.height + extraHeight - tileHeight,
   };
   const captionHeight = cardScales[level].fontSize + 3;
-  // A sketch has no last line to move its caption to.
+  // Without numbers, a caption outranks the data's second line.
   const hasCaption = card.subtitle !== "" && hasMetricText(level);
   const reservedHeight = isSketch && hasCaption && dataOf(card, options) !== "" ? captionHeight : 0;
   const textSpace = { ...space, height: space.height - reservedHeight };
   const { name, description, data, usedHeight } = fitText(card, textSpace, options);
 
   const isStandard = extraHeight === 0 && description.lines.length + data.lines.length === 0;
-  const [caption, lastLine] = layoutCaption(card, name, options, {
+  const captionSpace = {
     width: isStacked ? space.width : width - 49,
-    ...(!isStandard && { hasLine: usedHeight + captionHeight <= (card.isSource ? height - tileHeight : space.height) }),
-  });
-  const textHeight = usedHeight + (caption === "" ? 0 : captionHeight);
-  const headerHeight = cardScales[level].headerHeight + extraHeight + (hasMetricText(level) ? 7 : 2);
-  const middle = (isSketch || card.isSource ? height : headerHeight) / 2;
-  const top = middle - (tileHeight + textHeight) / 2;
+    ...(!isStandard && { hasLine: usedHeight + captionHeight <= space.height }),
+  };
   const gained = name.hasTile ? 0 : space.spareWidth;
   const left = isStacked ? 6 : columns.textLeft - gained;
+  const countWidth = countWidthOf(card, options);
+  const countLeft = width - countInset - countWidth;
+  const countLine = name.lines.findIndex((line) => left + textWidth(line, name.fontSize, 600) + countGap <= countLeft);
+  const isCountBeside = countWidth > 0 && (isStacked || countLine >= 0);
+  const subtitle = isCountBeside ? card.subtitle : joinNonEmpty([card.count, card.subtitle], " ");
+  const caption = layoutCaption({ subtitle, zones: card.zones }, name, options, captionSpace);
+  const textHeight = usedHeight + (caption === "" ? 0 : captionHeight);
+  const headerHeight = cardScales[level].headerHeight + extraHeight + headerPadding[level];
+  const middle = (isSketch ? height : headerHeight) / 2;
+  const top = middle - (tileHeight + textHeight) / 2;
   const text = { x: left, y: top + tileHeight, width: space.width + gained, height: textHeight };
-  return { isStacked, tile: placeTile(), text, name, description, data, caption, lastLine };
+  const countTop = isStacked ? iconCardInset : text.y + countLine * name.lineHeight;
+  const count = isCountBeside ? { x: countLeft, y: countTop, width: countWidth, height: name.lineHeight } : null;
+  return { isStacked, tile: placeTile(), text, name, description, data, caption, count };
 
   function placeTile(): Box | null {
     const { tile, tileLeft } = columns;
     if (tile === 0) return null;
     if (isStacked) return { x: (width - tileSize) / 2, y: top, width: tileSize, height: tileSize };
-    return { x: tileLeft, y: name.hasTile ? middle - tile / 2 : Math.min(top, 14) - tile, width: tile, height: tile };
+    return name.hasTile ? { x: tileLeft, y: middle - tile / 2, width: tile, height: tile } : null;
   }
+}
+
+/** Moves the name down from the card's top edge, as far as the numbers allow. */
+const headerPadding = { whole: 3, medium: 5, small: 1, least: 0, tiny: 2 } as const;
+const countInset = 11;
+const countGap = 3;
+
+/** A count is smaller than the numbers, so that it fits beside most names. */
+export const countFontSizes = { whole: 12, medium: 15 } as const;
+
+function countWidthOf({ count = "" }: CardText, { level }: NameOptions): number {
+  return count !== "" && hasMetricText(level) ? textWidth(count, countFontSizes[level]) : 0;
 }
 
 const iconCardInset = 4;
@@ -113,8 +134,8 @@ function layoutIconCard(card: CardText, { width, height }: Size, options: NameOp
   const side = Math.round(Math.min(width - 2 * iconCardInset, Math.max(available / 4, 0.58 * rest, rest - 50)));
   const space = { width: width - iconCardInset, height: available - side, spareWidth: 0 };
   const { name, description, data, usedHeight } = fitText(card, space, options);
-  const { fontSize } = cardScales[options.level];
-  const hasCaption = !options.isSketch && hasMetricText(options.level);
+  const countBox = { x: (width + side) / 2 + countGap, y: iconCardInset, height: name.lineHeight };
+  const countWidth = countWidthOf(card, options);
   return {
     isStacked: true,
     tile: { x: (width - side) / 2, y: iconCardInset, width: side, height: side },
@@ -123,7 +144,7 @@ function layoutIconCard(card: CardText, { width, height }: Size, options: NameOp
     description,
     data,
     caption: "",
-    lastLine: hasCaption ? fitCaption(card.subtitle, fontSize, space.width) : "",
+    count: countWidth === 0 ? null : { ...countBox, width: countWidth },
   };
 }
 
@@ -149,7 +170,6 @@ function fitText(card: CardText, space: NameSpace, options: NameOptions) {
 
 const heightOf = ({ lines, lineHeight }: FittedText): number => lines.length * lineHeight;
 
-/** The data shows at the same levels as a client's rate. */
 function dataOf({ data = "" }: CardText, { level }: NameOptions): string {
   return hasMetricText(level) || level === "small" ? data : "";
 }

@@ -8,13 +8,11 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { filterKeys, getOrCreate, hasKeys, mapValues, totalsBy } from "#src/core/util/collections.ts";
+import { filterKeys, getOrCreate, hasKeys, mapValues } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 
 /** Facts for a card that depend on the rest of the design. */
 export interface DesignFacts {
-  /** The number of journeys that start at the component. */
-  readonly journeyCount: number;
   /** "msg" for a broker, or for a component that only brokers call. */
   readonly rateNoun: "req" | "msg";
   /** The component's end of a replication connection, if it has one. */
@@ -32,7 +30,6 @@ export interface DesignFacts {
 }
 
 const defaultFacts: DesignFacts = {
-  journeyCount: 0,
   rateNoun: "req",
   replicationRole: null,
   drawnReaders: 0,
@@ -46,10 +43,9 @@ export function designFactsOf(design: Design, catalog: Catalog, id: string): Des
 }
 
 const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> => {
-  const { nodes, edges, journeys } = modeledDesign(design, catalog);
+  const { nodes, edges } = modeledDesign(design, catalog);
   const labels = findShardLabels(design, catalog);
   const roleOf = (id: string) => kindOfNode({ nodes }, catalog, id)?.role;
-  const journeyCounts = totalsBy([...journeys.values()], ({ source }) => source);
   const hasOnlyBrokerCallers = new Map<string, boolean>();
   const replicationRoles = new Map<string, "primary" | "replica">();
   const zonesOfPrimary = new Map<string, unknown>();
@@ -68,7 +64,6 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
     const shardCount = replicatedShards(design, catalog, id);
     const inherited = filterKeys(settings ?? {}, (key) => node.guessed?.[key] === labelRule);
     const facts: DesignFacts = {
-      journeyCount: journeyCounts.get(id) ?? 0,
       rateNoun: isConsumer || roleOf(id) === "broker" ? "msg" : "req",
       replicationRole: replicationRoles.get(id) ?? null,
       drawnReaders: drawnReaders(design, catalog, id),

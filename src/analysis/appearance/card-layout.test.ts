@@ -7,7 +7,6 @@ import {
   cardScales,
   detailLevelAt,
   detailLevels,
-  fitCaption,
   headerColumns,
   layoutCaption,
   layoutName,
@@ -83,14 +82,5 @@ test.each([
   ["1,024 shards × 15 replicas", "1,024 shards"],
   ["Client", ""],
 ])("fits the caption %j as %j under the name Client", (caption, expected) => {
-  expect(layoutCaption({ subtitle: caption }, layoutName("Client", full), full)[0]).toBe(expected);
+  expect(layoutCaption({ subtitle: caption }, layoutName("Client", full), full)).toBe(expected);
 });
-
-test.each(["2", "12", "154", "1,024"])(
-  "marks a count of %s as auto-sized at each width that fits the count",
-  (count) => {
-    const caption = `${count} instances, auto`;
-    for (let width = Math.ceil(textWidth(`${count} auto-sized`, 15)); width < 160; width += 5)
-      expect(fitCaption(caption, 15, width)).toMatch(new RegExp(`^${count} (instances, auto|auto-sized)$`));
-  },
-);

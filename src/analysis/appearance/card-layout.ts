@@ -1,4 +1,4 @@
-import { onePrimary } from "#src/core/component-api/captions.ts";
+import { joinClauses, onePrimary } from "#src/core/component-api/captions.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { shrinkToFit } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -9,8 +9,8 @@ import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { tileSize } from "./tile-shapes.ts";
 
 /**
- * A card's levels of detail, from the largest on screen to the smallest. "whole" and "medium" have a size and a row
- * for numbers. From "small", numbers take the bar's place. "least" and "tiny" can drop the icon.
+ * A card's levels of detail, from the largest on screen to the smallest. "whole" and "medium" have a size below
+ * the name. "least" and "tiny" can drop the icon, and only "tiny" has no row for numbers.
  */
 export const detailLevels = ["whole", "medium", "small", "least", "tiny"] as const;
 export type NodeDetailLevel = (typeof detailLevels)[number];
@@ -27,8 +27,8 @@ interface CardScale {
 export const cardScales: Readonly<Record<NodeDetailLevel, CardScale>> = {
   whole: { minZoom: 0.85, fontSize: 13, headerHeight: 49 },
   medium: { minZoom: 0.65, fontSize: 17, headerHeight: 47 },
-  small: { minZoom: 0.47, fontSize: 22, headerHeight: 52 },
-  least: { minZoom: 0.385, fontSize: 26, headerHeight: 60 },
+  small: { minZoom: 0.47, fontSize: 22, headerHeight: 50 },
+  least: { minZoom: 0.385, fontSize: 26, headerHeight: 53 },
   tiny: { minZoom: 0.2, fontSize: 26, headerHeight: 62 },
 };
 
@@ -48,7 +48,7 @@ export interface NameLayout {
   readonly lines: readonly string[];
   readonly fontSize: number;
   readonly lineHeight: number;
-  /** False if the name needs the tile's space. The tile then moves to the card's top edge. */
+  /** False if the name needs the tile's space. */
   readonly hasTile: boolean;
   /** True if the name fits only below the usual font sizes. */
   readonly isShrunk: boolean;
@@ -83,7 +83,7 @@ const captionWidth = 145;
 type NameStyles = readonly (readonly NameStyle[])[];
 
 export interface NameSpace extends Size {
-  /** The width that a compact card's name gains if the tile moves aside. */
+  /** The width that a compact card's name gains without the tile. */
   readonly spareWidth: number;
 }
 
@@ -193,7 +193,6 @@ function fitName(name: string, groups: NameStyles, space: Size): Omit<NameLayout
 export interface CaptionSource {
   readonly subtitle: string;
   readonly zones?: string | undefined;
-  readonly isSource?: boolean | undefined;
 }
 
 interface CaptionSpace {
@@ -202,25 +201,17 @@ interface CaptionSpace {
   readonly hasLine?: boolean;
 }
 
-/** Returns the line that's centered with the name, and the line that shares its space with the card's numbers. */
+/** Returns the line below the name. The card's numbers outrank it, so it's empty if the name leaves no space. */
 export function layoutCaption(
-  { subtitle, zones = "", isSource }: CaptionSource,
+  { subtitle, zones = "" }: CaptionSource,
   { lines }: NameLayout,
   { level, isSketch }: NameOptions,
   { width, hasLine }: CaptionSpace = { width: captionWidth },
-): readonly [string, string] {
-  const { fontSize } = cardScales[level];
-  const isLegible = hasMetricText(level) || (isSource && level === "small");
+): string {
+  const maxNameLines = isSketch ? (level === "whole" ? 3 : 2) : 1;
   const repeatsName = subtitle.toLowerCase() === lines.join(" ").toLowerCase();
-  if (!isLegible || repeatsName) return ["", ""];
-  const size = fitCaption(subtitle, fontSize, width);
-  if (isSketch || isSource) return [(hasLine ?? lines.length < (level === "whole" ? 4 : 3)) ? size : "", ""];
-  const isBelowName = hasLine ?? lines.length === 1;
-  if (zones === "") return isBelowName ? [size, ""] : ["", size];
-  const fits = (text: string): boolean => textWidth(text, fontSize) <= width;
-  if (isBelowName) return fits(`${size}, ${zones}`) ? [`${size}, ${zones}`, ""] : [size, zones];
-  const both = `${size.split(", ")[0]}, ${zones}`;
-  return ["", fits(both) ? both : zones];
+  if (!hasMetricText(level) || repeatsName || !(hasLine ?? lines.length <= maxNameLines)) return "";
+  return fitCaption(joinClauses(subtitle, zones), cardScales[level].fontSize, width);
 }
 
 /** Drops clauses from the end of a caption until it fits on one line. */
@@ -230,15 +221,10 @@ export function fitCaption(caption: string, fontSize: number, width = captionWid
   // "2 replicas" implies the primary, but not the other way around.
   if (caption.startsWith(`${onePrimary}, `) && textWidth(caption, fontSize) > width)
     return fitCaption(caption.replace(`${onePrimary}, `, ""), fontSize, width);
-  // Without "auto", the count would look like one that the author set.
-  const autoCount = /^([\d,]+) instances, auto/;
-  const [countWithAuto] = autoCount.exec(caption) ?? [];
-  if (countWithAuto !== undefined && textWidth(countWithAuto, fontSize) > width)
-    return fitCaption(caption.replace(autoCount, "$1 auto-sized"), fontSize, width);
   while (clauses.length > 1 && textWidth(clauses.join(""), fontSize) > width) clauses.pop();
   const text = clauses.join("");
-  // An instance type's size says more than the name of its service, and a rate needs no noun.
+  // An instance type's size says more than the name of its service.
   const isTooWide = textWidth(text, fontSize) > width;
-  const shortened = isTooWide ? text.replace(/(?<=× )(db|cache|kafka|mq|ml)\.|\.search$| req(?=\/)/, "") : text;
+  const shortened = isTooWide ? text.replace(/(?<=^|× )(db|cache|kafka|mq|ml)\.|\.search$/, "") : text;
   return truncateToWidth(shortened, { size: fontSize }, width);
 }

@@ -1,61 +1,77 @@
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { formatNumber } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, formatCardMetric } from "./card-appearance.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "./card-layout.ts";
+import { toneOf } from "./card-status.ts";
 
 /** The metrics at the left and right ends of a line. */
 export type NumberRow = readonly [CardMetric | null, CardMetric | null];
 
 /** The width of the bar and the numbers on a card of the default size. */
 const rowWidth = 172;
+/** The space beside a row, which it takes before it drops a number. */
+const rowMargins = 22;
 export const minRowGap = 6;
 
-/**
- * Decides which numbers a card shows at rest, on the canvas and in images: its own, those of its step in the selected
- * journey, or none. On the canvas, hover, focus, and selection also reveal its own.
- * @param isRequested True with "Show all numbers", in a simulation, and if a what-if answer marks the card.
- */
-export function shownNumbers(
-  { state, isBlocked }: CardAppearance,
-  isRequested: boolean,
-  isOnPath: boolean,
-): "own" | "step" | "none" {
-  if (isOnPath && state !== "over") return "step";
-  return isRequested || isBlocked || state !== "ok" ? "own" : "none";
+/** A row of numbers has no space for a larger font inside a card. A tiny card's row hangs below it. */
+export function numberFontSize(level: NodeDetailLevel): number {
+  return cardScales[level === "least" ? "small" : level].fontSize;
 }
 
-/** Returns a card's own numbers. A collapsed group names the component that its bar shows. */
+/**
+ * Whether a card shows its numbers at rest. A tiny card has no space for them, so it shows only those that stand out.
+ * @param isRequested True with "Show all numbers", in a simulation, and if a what-if answer marks the card.
+ */
+export function showsNumbers(card: CardAppearance, level: NodeDetailLevel, isRequested: boolean): boolean {
+  if (level !== "tiny" || isRequested) return true;
+  return Boolean(card.isSource || card.isBlocked || card.journeyRole === "step") || toneOf(card) !== "plain";
+}
+
+const noTraffic: CardMetric = { value: "", label: "No traffic" };
+
+/** Returns a card's rate and status. A collapsed group names the component that its bar shows. */
 export function numberRows(card: CardAppearance, level: NodeDetailLevel): readonly NumberRow[] {
-  const { throughput, status, worstName, isBlocked, width = nodeSize.width } = card;
+  const { throughput, worstName, width = nodeSize.width } = card;
+  const status = card.status?.isUtilization ? { ...card.status, label: "" } : card.status;
   if ((throughput ?? status) === null) return [];
-  if (isBlocked && status !== null)
-    return [[level === "whole" && width >= nodeSize.width ? status : { ...status, label: "" }, null]];
-  if (worstName === undefined || !hasMetricText(level)) return [fitRow([throughput, status], level, width)];
-  const { fontSize: size } = cardScales[level];
+  if (card.isIdle && status === null) return [[noTraffic, null]];
+  const size = numberFontSize(level);
+  const rate = throughput && { value: throughput.value + throughput.label.replace(/^\w+/, ""), label: "" };
+  if (worstName === undefined || card.journeyRole !== undefined || !hasMetricText(level))
+    return [fitRow(rate, status, size, rowWidth + width - nodeSize.width)];
   const label = truncateToWidth(worstName, { size }, rowWidth - minRowGap - metricWidth(status, size));
   return [
-    [throughput, null],
+    [rate, null],
     [{ value: "", label }, status],
   ];
 }
 
-/** Shortens a row for a compact card. If both metrics still don't fit, the rate stays unless something is wrong. */
-export function fitRow(
-  [rate, status]: NumberRow,
-  level: NodeDetailLevel,
-  cardWidth: number = nodeSize.width,
-): NumberRow {
-  const { fontSize } = cardScales[level];
-  const fits = (left: CardMetric | null): boolean =>
-    metricWidth(left, fontSize) + minRowGap + metricWidth(status, fontSize) <= rowWidth + cardWidth - nodeSize.width;
-  if (level === "whole" && fits(rate)) return [rate, status];
-  const shortRate = rate && { value: rate.value + rate.label.replace(/^\w+/, ""), label: "" };
-  if (status === null || (hasMetricText(level) && fits(shortRate))) return [shortRate, status];
-  const isNarrow = cardWidth < 7.4 * fontSize;
-  if (status.isUtilization || status.label === "")
-    return [isNarrow ? null : shortRate, { ...status, prefix: "", label: "" }];
-  return status.state === undefined ? [shortRate, null] : [null, status];
+/** Shortens a row until it fits. If it never does, the rate stays unless something is wrong. */
+function fitRow(rate: CardMetric | null, status: CardMetric | null, size: number, width: number): NumberRow {
+  const shortRate = rate && { ...rate, value: inThousands(rate.value) };
+  // Without its label, an error rate would read as a utilization.
+  const isBare = status?.isUtilization || status?.label === "busy";
+  const shortStatus = status && { ...status, prefix: "", label: isBare ? "" : status.label };
+  const candidates: readonly NumberRow[] = [
+    [rate, status],
+    [rate, shortStatus],
+    [shortRate, shortStatus],
+  ];
+  const widthOf = ([left, right]: NumberRow) => metricWidth(left, size) + minRowGap + metricWidth(right, size);
+  const fitting = candidates.find((row) => widthOf(row) <= width);
+  if (fitting !== undefined) return fitting;
+  if (widthOf([shortRate, shortStatus]) <= width + rowMargins) return [shortRate, shortStatus];
+  return status === null || status.state === "ok" ? [shortRate, null] : [null, shortStatus];
+}
+
+/** Turns "12,300/s" into "12k/s", and "1,230/s" into "1.2k/s". */
+function inThousands(rate: string): string {
+  return rate.replace(/^(\d+),(\d{3})/, (_, thousands, rest) => {
+    const amount = Number(`${thousands}.${rest}`);
+    return `${formatNumber(amount, { digits: amount < 100 ? 2 : 3 })}k`;
+  });
 }
 
 function metricWidth(metric: CardMetric | null, size: number): number {

@@ -8,7 +8,7 @@ import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
 import { ascending, descending, groupBy, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
+import { type CardAppearance, type CardMetric, noMetrics, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
 import type { EdgeState } from "./edge-appearance.ts";
 import { type CardCategory, tileShapes } from "./tile-shapes.ts";
@@ -73,6 +73,8 @@ export function groupAppearance(
   const inDesign = design.shown ? componentsIn(lookUpAll(design.nodes, descendantsOf(design, group.id))).length : total;
   const extent = `${inDesign > total ? `${formatCount(total)} of ` : ""}${formatUnits(inDesign, "component")}`;
   const caption = !members.get(group.id)?.some(isShape) && inDesign === 0 ? "Empty group" : extent;
+  const cards = components.map(({ card }) => card);
+  const firstLimits = cards.flatMap(({ limit }) => (limit?.isFirst ? limit : []));
   const kinds = countBy(components, ({ kind }) => kind);
   const categories = Object.keys(tileShapes);
   return {
@@ -86,10 +88,13 @@ export function groupAppearance(
       machineCount: total,
       worstName: isDown ? "" : (worst?.card.name ?? ""),
       state: isDown ? "down" : (loadState ?? (isDegraded ? "near" : "ok")),
-      isBottleneck: components.some(({ card }) => card.isBottleneck),
+      isAnalyzed: cards.some(({ isAnalyzed }) => isAnalyzed),
+      isIdle: total > 0 && cards.every(({ isIdle }) => isIdle),
+      isThrottled: cards.some(({ isThrottled }) => isThrottled),
+      limit: firstLimits.find(({ hasTag }) => hasTag) ?? firstLimits[0],
       isDegraded,
       throughput,
-      status: downCount > 0 ? downStatus : worst?.card.status ? shortMetric(worst.card.status) : null,
+      status: downCount > 0 ? downStatus : worst?.card.status ? { ...worst.card.status, prefix: "" } : null,
       bar: worst?.card.bar ?? null,
     },
     contents: countBy(components, ({ card }) => card.category)
@@ -166,7 +171,10 @@ export function worstEdgeState(states: readonly EdgeState[]): EdgeState {
 }
 
 /** Combines the steps of a journey that are inside a collapsed group: the first one's number, and their total latency. */
-export function groupStep(path: JourneySteps | null | undefined, ids: readonly string[]): JourneyStep | undefined {
+export function groupStep(
+  path: Pick<JourneySteps, "steps"> | null | undefined,
+  ids: readonly string[],
+): JourneyStep | undefined {
   const steps = path?.steps.filter(({ nodeId }) => ids.includes(nodeId)) ?? [];
   const [first] = steps;
   if (first === undefined || steps.length === 1) return first;

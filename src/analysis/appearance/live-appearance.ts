@@ -6,10 +6,12 @@ import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
+  blockedAppearance,
   type CardAppearance,
   type CardMetric,
   downAppearance,
-  formatCardMetric,
+  flagsOf,
+  formatMachineCount,
   noMetrics,
   throughputMetric,
   withCaption,
@@ -48,13 +50,17 @@ export function liveAppearance(
     ...noMetrics,
     state: "ok",
     caption: liveCaption(card.caption, live),
-    subtitle: card.isSource ? formatCardMetric(throughput) : liveCaption(card.subtitle, live),
+    subtitle: liveCaption(card.subtitle, live),
+    count: card.count && formatMachineCount(Math.round(live.instancesUp + live.instancesDown)),
+    limit: undefined,
+    ...flagsOf(live),
     throughput,
   };
   const state = loadStateOf(live);
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(roundToDigits(errorRate, 2)), label: "errors", state: "over" } };
-  if (busy === null || card.isLabel) return { ...base, status: card.bar === null ? card.status : null };
+  if (live.state === "blocked") return blockedAppearance(base);
+  if (busy === null || card.isLabel || base.isIdle) return base;
   const loaded = withUtilization(base, busy, state, true);
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };

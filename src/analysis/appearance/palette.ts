@@ -17,6 +17,7 @@ const colors = {
   edge: ["#7d8a97", "#74828f"],
   near: ["#c2670a", "#f0a043"],
   nearText: ["#974e04", "#f3ae5c"],
+  nearWash: ["#fdf0de", "#37260f"],
   nearTag: ["#ffb547", "#ffb547"],
   onNearTag: ["#2b1700", "#2b1700"],
   over: ["#be123c", "#ff5c7a"],

@@ -55,6 +55,7 @@ export function createSession(options: SessionOptions): Session {
     tool: "select",
     load: 1,
     headline: null,
+    firstLimit: null,
     report: null,
     nodeMetrics: new Map(),
     reportRevision: -1,

@@ -109,7 +109,7 @@ export function createEditController(options: EditControllerOptions): EditContro
       ...viewState(state, next.design, nextSelection),
       whatIfEffects: pruneWhatIfEffects(next.design, state.whatIfEffects),
       // The results of the design that was open would pass for this one's.
-      ...(isSwitch && { headline: null, report: null }),
+      ...(isSwitch && { headline: null, firstLimit: null, report: null }),
       ...more,
     }));
     if (scope === "text" && fieldEdit !== null) {

@@ -23,6 +23,7 @@ export function redactMetrics(
 ): Partial<SessionState> {
   return {
     headline: null,
+    firstLimit: null,
     report: null,
     curve: null,
     explainedMetric: null,

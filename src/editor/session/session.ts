@@ -1,6 +1,7 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { EvaluatedState } from "#src/analysis/comparison/finding-diff.ts";
 import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
+import type { FirstLimit } from "#src/analysis/metrics/first-limit.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
@@ -151,6 +152,8 @@ export interface SessionState extends BackgroundAnalysisStates {
   /** The newest key metrics. They can be ahead of `report`, so a view reads only one of the two. */
   readonly headline: HeadlineReport | null;
   readonly report: AnalysisReport | null;
+  /** The first limit of `headline`. While that's being computed, it's the previous one, so that its tag stays. */
+  readonly firstLimit: FirstLimit | null;
   /** The per-node metrics on the canvas. While the load changes, they can be newer than the report. */
   readonly nodeMetrics: ReadonlyMap<string, NodeCanvasMetrics>;
   /** The model revision of the report. If it's behind `modelRevision`, the analysis is still running. */

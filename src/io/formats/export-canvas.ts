@@ -70,7 +70,9 @@ export function buildExportCanvas(input: ExportInput) {
   });
   const subtitleOf = (node: DesignNode): string => {
     const kind = catalog.get(node.kind);
-    return kind?.isContainer === false && kind.id !== "undecided" ? appearance.drawnCard(node, kind).card.subtitle : "";
+    if (kind?.isContainer !== false || kind.id === "undecided") return "";
+    const { count, caption, subtitle } = appearance.drawnCard(node, kind).card;
+    return count ? caption : subtitle;
   };
   const areas = [...scene.backdrops.values(), ...scene.containers].sort(ascending(({ depth }) => depth));
   const placed = [...new Map([...areas.map(({ id, box }) => [id, box] as const), ...scene.nodeBoxes])];

@@ -9,7 +9,7 @@ import {
 } from "#src/analysis/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
-import { fitRow, type NumberRow, numberRows, shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { type NumberRow, numberRows, showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
 import { withChangeColor } from "#src/analysis/appearance/changed-edge.ts";
 import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
 import {
@@ -20,30 +20,46 @@ import {
 } from "#src/analysis/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabel } from "#src/analysis/appearance/edge-label.ts";
 import { enteringRate, groupAppearance, totalRate, worstEdgeState } from "#src/analysis/appearance/group-appearance.ts";
-import { stepNumbers } from "#src/analysis/appearance/step-numbers.ts";
+import { journeyCard, type ShownJourney } from "#src/analysis/appearance/journey-card.ts";
+import { limitMarksOf } from "#src/analysis/appearance/limit-marks.ts";
 import { drawnStyleOf } from "#src/analysis/appearance/styled-edges.ts";
 import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
-import type { JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { firstLimitOf } from "#src/analysis/metrics/first-limit.ts";
+import { type JourneySteps, journeySteps, type StepMode } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { keyBy } from "#src/core/util/collections.ts";
+import { idsOf, keyBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { findLogo, type Logos } from "../logos/find-logo.ts";
 import type { DrawnCard } from "./draw-tile.ts";
 import { viewAnswer } from "./view-labels.ts";
 
-/** Only a full report adds the bottleneck, risks, and shards. */
+/** Only a full report adds the first limit, risks, and shards. */
 export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
+
+interface HighlightedJourney {
+  readonly name: string;
+  readonly isWrite: boolean;
+  readonly path: JourneySteps;
+  /** Defaults to "average". */
+  readonly mode?: StepMode;
+}
+
+function findShownJourney(report: AnalysisReport, highlighted: HighlightedJourney): ShownJourney | null {
+  const { path, isWrite, mode = "average" } = highlighted;
+  const rows = report.journeys.flatMap((journey) => [journey, ...(journey.services ?? [])]);
+  const row = rows.find(({ flow }) => flow !== undefined && journeySteps(flow) === path);
+  return row === undefined ? null : { row, mode, isWrite };
+}
 
 export interface AppearanceOptions {
   /** The journey to highlight, with numbered steps. */
-  readonly journey?: { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps } | null;
+  readonly journey?: HighlightedJourney | null;
   /** Hides metrics. Defaults to true if the design has no traffic. */
   readonly isSketch?: boolean;
   /** Shows the numbers of every card and connection. By default, an image is as quiet as the canvas. */
@@ -86,6 +102,12 @@ export function diagramAppearance(
     const state = stateOfEdgesInto(index.nodes.get(target));
     return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
   };
+  // A failure or a change can move the first limit.
+  const hasLimit = fullReport !== null && !hasBlankMetrics && marks.size === 0;
+  const limits = hasLimit
+    ? limitMarksOf(design, fullReport, firstLimitOf(design.shown?.main ?? design, fullReport))
+    : null;
+  const shownJourney = fullReport && journey && !hasBlankMetrics ? findShownJourney(fullReport, journey) : null;
   const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
     const { id } = node;
     const metrics = index.nodes.get(id);
@@ -98,7 +120,7 @@ export function diagramAppearance(
             metrics,
             blockerName: metrics?.blockedBy && nodeName(design, metrics.blockedBy),
             reportFacts: fullReport === null ? undefined : reportFactsOf(fullReport, id),
-            isBottleneck: fullReport !== null && bottleneckOf(fullReport) === id,
+            limit: limits?.get(id),
           });
     const data = dataLineOf(design, catalog, id, hasBlankMetrics ? undefined : fullReport?.data.entities);
     const card: CardAppearance = hasBlankMetrics
@@ -107,8 +129,8 @@ export function diagramAppearance(
           data,
           ...noMetrics,
           state: "ok",
-          isSource: false,
-          subtitle: analyzed.isSource ? "" : analyzed.subtitle,
+          isIdle: false,
+          isThrottled: false,
         }
       : { ...analyzed, data };
     const mark = marks.get(id);
@@ -154,24 +176,17 @@ export function diagramAppearance(
         label: hasLabel ? label : null,
       };
     },
-    /** `ids` has the card's own ID, and then those of the components that it hides. */
-    rowsOf(
-      card: CardAppearance,
-      ids: readonly string[],
-      isOnPath: boolean,
-      level: NodeDetailLevel,
-    ): readonly NumberRow[] {
-      if (hasBlankMetrics) return [[null, null]];
-      const shown = shownNumbers(card, options.hasAllNumbers === true, isOnPath);
-      if (shown === "own") return numberRows(card, level);
-      if (shown === "none" || journey === null) return [];
-      const { rateNoun } = designFactsOf(design, catalog, ids[0] ?? "");
-      return [fitRow(stepNumbers(fullReport, journey.path, ids, rateNoun), level, card.width)];
+    rowsOf(card: CardAppearance, level: NodeDetailLevel): readonly NumberRow[] {
+      return !hasBlankMetrics && showsNumbers(card, level, options.hasAllNumbers === true)
+        ? numberRows(card, level)
+        : [];
     },
     drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {
       const group = kind.isContainer ? groupOf(node) : undefined;
       const logo = findLogo(design, logos, node, kind);
-      return { node, logo, group, card: group?.card ?? cardOf(node, kind) };
+      const card = group?.card ?? cardOf(node, kind);
+      const ids = [node.id, ...idsOf(groups.members.get(node.id) ?? [])];
+      return { node, logo, group, card: shownJourney && card.isAnalyzed ? journeyCard(card, shownJourney, ids) : card };
     },
   };
 }

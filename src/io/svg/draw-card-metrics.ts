@@ -1,6 +1,6 @@
-import type { CardMetric } from "#src/analysis/appearance/card-appearance.ts";
-import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
-import { minRowGap, type NumberRow } from "#src/analysis/appearance/card-numbers.ts";
+import { type CardMetric, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { minRowGap, type NumberRow, numberFontSize } from "#src/analysis/appearance/card-numbers.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Bar } from "#src/analysis/appearance/shard-bars.ts";
 import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
@@ -8,9 +8,9 @@ import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
 /** Positions in a full card, from its edges. The GIF export draws its metrics at the same positions. */
-export const metricsLayout = { inset: 11, fontSize: 13, baseline: 62, barTop: 66 } as const;
+export const metricsLayout = { inset: 11, fontSize: 13, baseline: 62, barTop: 68 } as const;
 /** The distance from the bottom of a card to its numbers, as in the card's CSS. */
-const rowBottoms = { whole: 10, medium: 10, small: 4, least: -10, tiny: -10 } as const;
+const rowBottoms = { whole: 10, medium: 10, small: 8, least: 5, tiny: -10 } as const;
 
 /** Defines the hatch pattern that marks a card that's down, without relying on color. */
 export function definePatterns({ over, canvas }: DiagramPalette): string {
@@ -23,26 +23,37 @@ export function withNumbers(card: Box, rows: readonly NumberRow[], level: NodeDe
   return { ...card, height: card.height + overhang };
 }
 
-/** Draws rows above the bar. On a small card, they cover it with the card's `fill`. */
+interface RowPaint {
+  readonly fill: string;
+  /** Emphasizes a routine status, which is otherwise quieter than the rate. */
+  readonly statusInk: string | null;
+}
+
+/** Draws rows above the bar. On a tiny card, they cover it with the card's `fill`. */
 export function drawNumbers(
   card: Box,
   rows: readonly NumberRow[],
   level: NodeDetailLevel,
-  fill: string,
+  { fill, statusInk }: RowPaint,
   palette: DiagramPalette,
 ): string {
-  const { fontSize } = cardScales[level];
+  const fontSize = numberFontSize(level);
   const height = Math.max(18, fontSize);
   const widthOf = (metric: CardMetric | null): number => runsOf(metric, fontSize).at(-1)?.end ?? 0;
   const drawn = rows.flatMap(([left, right], index) => {
-    const width = Math.max(card.width - 2 * metricsLayout.inset, widthOf(left) + minRowGap + widthOf(right));
+    const isQuiet = statusInk === null && right?.state === "ok";
+    const status = isQuiet ? { value: "", label: formatCardMetric(right) } : right;
+    const width = Math.max(card.width - 2 * metricsLayout.inset, widthOf(left) + minRowGap + widthOf(status));
     const x = card.x + (card.width - width) / 2;
     const y = bottomOf(card) - rowBottoms[level] - (rows.length - index) * height;
     const baseline = baselineAt(y + height / 2, fontSize);
     return [
-      hasMetricText(level) ? "" : svgRect({ x, y, width, height }, 4, `fill="${fill}"`),
+      level === "tiny" ? svgRect({ x, y, width, height }, 4, `fill="${fill}"`) : "",
       drawMetric(x, baseline, left, fontSize, palette),
-      drawMetric(x + width - widthOf(right), baseline, right, fontSize, palette),
+      drawMetric(x + width - widthOf(status), baseline, status, fontSize, {
+        ...palette,
+        ink: statusInk ?? palette.ink,
+      }),
     ];
   });
   return drawn.join("");

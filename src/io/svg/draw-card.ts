@@ -1,20 +1,15 @@
-import {
-  type CardAppearance,
-  cardColors,
-  formatCardMetric,
-  tagAppearance,
-} from "#src/analysis/appearance/card-appearance.ts";
-import { layoutCard } from "#src/analysis/appearance/card-content.ts";
-import { type CardIcon, riskIcons, tagIcons } from "#src/analysis/appearance/card-icons.ts";
+import { type CardAppearance, cardColors, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { countFontSizes, layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { type CardIcon, riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { NumberRow } from "#src/analysis/appearance/card-numbers.ts";
+import { type CardTone, describeStatus, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
 import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
 import { type Box, bottomOf, expandBox, rightOf } from "#src/core/design/geometry/box.ts";
-import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
@@ -24,7 +19,7 @@ import { drawBars, drawNumbers, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawBareLogo, drawTile } from "./draw-tile.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
-import { baselineAt, escapeXml, num, svgRect, svgText, type TextStyle } from "./svg-text.ts";
+import { baselineAt, escapeXml, num, svgPill, svgRect, svgText, type TextStyle } from "./svg-text.ts";
 
 interface CardOptions {
   readonly textSide?: Backdrop["textSide"] | undefined;
@@ -33,6 +28,8 @@ interface CardOptions {
   readonly keepsIcon: boolean;
   readonly rows: readonly NumberRow[];
   readonly severity: Severity | null;
+  /** The box of the status tag, if the card has one. */
+  readonly tag: Box | undefined;
   /** Whether the selected journey uses the component. Null if no journey is selected. */
   readonly journeyRole: "on-path" | "off-path" | null;
 }
@@ -46,30 +43,83 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   const { level, severity, journeyRole } = options;
   const isSketch = (options.isSketch && group === undefined) || isShape(node);
   const isIcon = node.cardStyle === "icon" && group === undefined;
-  const isBare = isIcon && card.state === "ok" && card.color === undefined && journeyRole !== "on-path";
-  const { onOver } = palette;
-  const isOver = card.state === "over";
-  const inks = isOver ? { ...palette, ink: onOver, muted: onOver, overText: onOver, bar: onOver } : palette;
-  const fill = isOver ? palette.over : cardColors(card, palette).tint;
+  const tone = toneOf(card);
+  const isBare = isIcon && tone === "plain" && card.color === undefined && journeyRole !== "on-path";
+  const paint = paintOf(card, tone, palette);
+  const { inks } = paint;
   const numbers = [card.throughput, card.status].map((metric) => metric !== null && formatCardMetric(metric));
+  const title = joinNonEmpty([card.name, card.caption, card.zones, ...numbers, ...describeStatus(card)], ", ");
+  const hasSheets = hasMetricText(level) && !isIcon && (group !== undefined || !card.isAnalyzed);
   return [
-    `<g><title>${escapeXml(joinNonEmpty([card.name, card.caption, card.zones, ...numbers], ", "))}</title>`,
-    hasMetricText(level) && !isIcon ? drawSheets(box, card, palette) : "",
-    isBare ? "" : drawFace(box, fill, card, journeyRole, palette),
+    `<g><title>${escapeXml(title)}</title>`,
+    hasSheets ? drawSheets(box, card, palette) : "",
+    isBare ? "" : drawFace(box, paint, card, journeyRole, palette),
     drawHeader(box, drawn, { ...options, isSketch }, inks),
-    isSketch || card.isSource
-      ? ""
-      : drawBody(box, drawn, level, inks) + drawNumbers(box, options.rows, level, fill, inks),
+    isSketch ? "" : drawBody(box, drawn, level, inks) + drawNumbers(box, options.rows, level, paint, inks),
     severity === null ? "" : drawRiskIcon({ x: rightOf(box) - 9, y: box.y - 7 }, severity, palette),
-    drawTag(box, card, level, palette),
+    options.tag === undefined ? "" : drawTag(options.tag, card, level, palette),
     "</g>",
   ].join("");
 }
 
+interface CardPaint {
+  readonly fill: string;
+  /** The color of a thick outline. */
+  readonly ring: string | null;
+  readonly statusInk: string | null;
+  /** The palette for everything on the fill. */
+  readonly inks: DiagramPalette;
+}
+
+/** Returns the colors that `card.module.css` gives a tone. */
+function paintOf(card: CardAppearance, tone: CardTone, palette: DiagramPalette): CardPaint {
+  const { near, over, onOver, brand } = palette;
+  const plain: CardPaint = {
+    fill: cardColors(card, palette).tint,
+    ring: null,
+    statusInk: card.journeyRole ? brand : null,
+    inks: card.journeyRole ? { ...palette, bar: brand } : palette,
+  };
+  switch (tone) {
+    case "idle":
+      return { ...plain, fill: palette.canvas, inks: { ...palette, ink: palette.muted } };
+    case "slowest":
+      return { ...plain, fill: palette.wash, ring: brand };
+    case "limit":
+      return { fill: palette.nearWash, ring: near, statusInk: palette.ink, inks: { ...palette, bar: near } };
+    case "near":
+      return { ...plain, ring: near };
+    case "alert":
+      return {
+        ...plain,
+        fill: palette.overWash,
+        ring: over,
+        inks: { ...plain.inks, near: over, nearText: palette.overText },
+      };
+    case "over":
+      return {
+        ...plain,
+        fill: over,
+        ring: over,
+        inks: { ...palette, ink: onOver, muted: onOver, overText: onOver, bar: onOver, near: onOver },
+      };
+    default:
+      return plain;
+  }
+}
+
+/** The distance from the bottom of a card to its bar, as in the card's CSS. */
+const barBottoms = { whole: 4, medium: 4, small: 3, least: 1, tiny: 4 } as const;
+
 function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, palette: DiagramPalette): string {
   const x = box.x + metricsLayout.inset;
-  const height = hasMetricText(level) ? 4 : 6;
-  const track = { x, y: bottomOf(box) - 6 - height, width: box.width - 2 * metricsLayout.inset, height };
+  const height = level === "tiny" ? 6 : 4;
+  const track = {
+    x,
+    y: bottomOf(box) - barBottoms[level] - height,
+    width: box.width - 2 * metricsLayout.inset,
+    height,
+  };
   const bar = card.bar === null ? "" : drawBars(track, card.shardBars ?? [card.bar], palette);
   if (group === undefined) return bar;
   if (hasMetricText(level)) return drawGroupBody(box, group, palette) + bar;
@@ -91,7 +141,7 @@ function drawSheets(box: Box, card: CardAppearance, palette: DiagramPalette): st
 
 function drawFace(
   box: Box,
-  fill: string,
+  { fill, ring }: CardPaint,
   card: CardAppearance,
   journeyRole: CardOptions["journeyRole"],
   palette: DiagramPalette,
@@ -101,19 +151,15 @@ function drawFace(
   const outline = (paint: string): string => svgRect(expandBox(box, -0.5), radius, `fill="none" ${paint}`);
   if (state === "down")
     return svgRect(box, radius, 'fill="url(#down)"') + outline(`stroke="${palette.over}" stroke-dasharray="3 2"`);
-  const isFaded = journeyRole === "off-path" && state !== "over";
-  const normalOutline =
-    journeyRole === "on-path"
-      ? `stroke="${palette.brand}"`
-      : `stroke="${accent}" stroke-opacity="${isFaded ? 0.32 : color ? 1 : 0.42}"`;
+  if (toneOf(card) === "idle")
+    return svgRect(box, radius, `fill="${fill}"`) + outline(`stroke="${palette.fieldLine}" stroke-dasharray="3 2"`);
+  const thinOutline =
+    journeyRole === "on-path" ? `stroke="${palette.brand}"` : `stroke="${accent}" stroke-opacity="${color ? 1 : 0.42}"`;
   return [
-    // Translucent rectangles stand in for shadows, because presentation software drops filters.
-    state === "over"
-      ? svgRect(expandBox(box, 5), radius + 5, `fill="${palette.over}" fill-opacity="0.14"`)
-      : svgRect({ ...box, y: box.y + 1.5 }, radius, 'fill="#000000" fill-opacity="0.06"'),
+    // A translucent rectangle stands in for a shadow, because presentation software drops filters.
+    svgRect({ ...box, y: box.y + 1.5 }, radius, 'fill="#000000" fill-opacity="0.06"'),
     svgRect(box, radius, `fill="${fill}"`),
-    isFaded ? svgRect(box, radius, `fill="${palette.panel}" fill-opacity="0.45"`) : "",
-    outline(state === "ok" ? normalOutline : `stroke="${palette[state]}" stroke-width="2"`),
+    outline(ring === null ? thinOutline : `stroke="${ring}" stroke-width="2.5"`),
   ].join("");
 }
 
@@ -122,7 +168,7 @@ function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: D
   // A collapsed group lists its contents below a header of the default size.
   const cardStyle = group ? undefined : node.cardStyle;
   const content = layoutCard({ ...card, description: node.description, cardStyle }, group ? nodeSize : box, options);
-  const { isStacked, tile, text, name, description, data } = content;
+  const { isStacked, tile, text, name, description, data, count } = content;
   const x = box.x + text.x + (isStacked ? text.width / 2 : 0);
   let top = box.y + text.y;
   const drawLine = (line: string, height: number, style: TextStyle): string => {
@@ -147,8 +193,10 @@ function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: D
     ...data.lines.map((line) => drawLine(line, data.lineHeight, { ...muted, size: data.fontSize })),
     drawLine(content.caption, muted.size + 3, muted),
   ].join("");
-  top = bottomOf(box) - 30;
-  return options.rows.length > 0 ? header : header + drawLine(content.lastLine, muted.size + 3, muted);
+  if (count === null || !hasMetricText(options.level)) return header;
+  const size = countFontSizes[options.level];
+  const baseline = baselineAt(box.y + count.y + count.height / 2, size);
+  return header + svgText(box.x + count.x, baseline, card.count ?? "", { size, ink: palette.muted });
 }
 
 export function drawRiskIcon({ x, y }: Position, severity: Severity, palette: DiagramPalette): string {
@@ -160,22 +208,14 @@ function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], pa
   const tag = tagAppearance(card);
   if (tag === null) return "";
   const colors = {
-    ok: [palette.ink, palette.panel],
+    plain: [palette.ink, palette.panel],
+    slowest: [palette.brand, palette.onBrand],
+    limit: [palette.nearText, palette.panel],
     near: [palette.nearTag, palette.onNearTag],
     over: [palette.over, palette.onOver],
   } as const;
-  const [fill, ink] = colors[tag.state];
-  const size = cardScales[level].fontSize;
-  const width = textWidth(tag.text, size, 600) + 2.15 * size;
-  const height = level === "whole" ? 20 : level === "medium" ? 23 : 29;
-  const x = box.x + (hasMetricText(level) ? box.width - 12 - width : (box.width - width) / 2);
-  const y = level === "whole" ? box.y - 17 : bottomOf(box) + (level === "medium" || level === "small" ? -1 : 16);
-  const ring = tag.state !== "over" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
-  return [
-    svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),
-    drawIcon(x + 0.54 * size, y + (height - 0.9 * size) / 2, 0.9 * size, tagIcons[tag.icon], ink, "none"),
-    svgText(x + 1.74 * size, baselineAt(y + height / 2, size), tag.text, { size, ink, isStrong: true }),
-  ].join("");
+  const [fill, ink] = colors[tag.tone];
+  return svgPill(box, `fill="${fill}"`, tag.text, { size: cardScales[level].fontSize, ink, isStrong: true });
 }
 
 function drawIcon(x: number, y: number, size: number, icon: CardIcon, ink: string, fill: string): string {

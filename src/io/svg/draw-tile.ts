@@ -1,5 +1,6 @@
 import { iconKey, icons } from "#library/icons.ts";
 import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { toneOf } from "#src/analysis/appearance/card-status.ts";
 import type { GroupAppearance } from "#src/analysis/appearance/group-appearance.ts";
 import { categoryColors, type DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import { bareTile, glyphSize, logoSize, tileShapes, tileSize } from "#src/analysis/appearance/tile-shapes.ts";
@@ -28,7 +29,7 @@ export function drawTile(x: number, y: number, size: number, drawn: DrawnCard, p
   const corner = `translate(${num(center.x - contentSize / 2)} ${num(center.y - contentSize / 2)})`;
   const glyph = icons.get(iconKey(node.kind, card.name)) ?? "";
   return [
-    `<g transform="translate(${num(x)} ${num(y)}) scale(${num(size / tileSize)})"${card.state === "down" ? ' opacity="0.5"' : ""}>`,
+    `<g transform="translate(${num(x)} ${num(y)}) scale(${num(size / tileSize)})"${isFaded(card) ? ' opacity="0.5"' : ""}>`,
     `<path d="${outline}" fill="${fill}"${line === null ? "" : ` stroke="${line}" stroke-opacity="0.8" stroke-width="1.2"`}/>`,
     rim === undefined ? "" : `<path d="${rim}" fill="none" stroke="${line ?? ink}" stroke-opacity="0.6"/>`,
     logo === null
@@ -49,14 +50,18 @@ export function drawBareLogo(x: number, y: number, size: number, logo: Logo, pal
   ].join("");
 }
 
+function isFaded(card: CardAppearance): boolean {
+  return ["down", "idle"].includes(toneOf(card));
+}
+
 function tileColors(
-  { card: { category, state }, logo }: DrawnCard,
+  { card, logo }: DrawnCard,
   palette: DiagramPalette,
 ): { readonly fill: string; readonly line: string | null; readonly ink: string } {
+  const { category } = card;
   const { accent } = categoryColors(category, palette);
-  if (logo !== null) return { fill: palette.logoTile, line: state === "over" ? null : accent, ink: accent };
-  if (state === "over") return { fill: palette.onOver, line: null, ink: palette.over };
-  if (state === "down") return { fill: palette.muted, line: null, ink: palette.onAccent };
+  if (logo !== null) return { fill: palette.logoTile, line: accent, ink: accent };
+  if (isFaded(card)) return { fill: palette.muted, line: null, ink: palette.onAccent };
   if (category === "cache") return { fill: palette.cacheTile, line: accent, ink: palette.onCacheTile };
   return { fill: accent, line: null, ink: palette.onAccent };
 }

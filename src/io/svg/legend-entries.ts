@@ -93,20 +93,22 @@ export function legendEntries(
   });
   const categories = cards.map(({ card }) => card.category);
   const strokeStyles = meaningfulStrokes(edges);
-  const barStates = cards.flatMap(({ card }) => (card.shardBars ?? [card.bar]).map((bar) => bar?.state));
+  const barStates = cards.flatMap(({ card }) =>
+    card.journeyRole ? [] : (card.shardBars ?? [card.bar]).map((bar) => bar?.state),
+  );
   const severities = [...cards, ...containers]
     .map(({ severity }) => severity)
     .filter((severity) => severity && riskIcons[severity]);
   const entries: (LegendEntry | false)[] = [
     ...usedKeys(categoryLabels, categories).map((category) => categoryEntry(category, palette)),
     hasMetricText(level) &&
-      cards.some(({ card }) => card.state !== "down" && sheetCount(card.machineCount) > 0) &&
+      cards.some(({ card }) => card.state !== "down" && !card.isAnalyzed && sheetCount(card.machineCount) > 0) &&
       stackEntry(palette),
     ...usedKeys(strokeLabels, strokeStyles).map((strokeStyle) =>
       line(strokeLabels[strokeStyle], { strokeStyle, state: "normal" }),
     ),
     journeyName !== null &&
-      line(`${journeyName}: rate and mean latency of each step`, { strokeStyle: "solid", state: "journey" }),
+      line(`${journeyName}: rate, time, and share of latency at each step`, { strokeStyle: "solid", state: "journey" }),
     ...usedKeys(barLabels, barStates).map((state) => barEntry(barLabels[state], [{ state, fill: barFills[state] }])),
     cards.some(({ card }) => card.shardBars !== null) &&
       barEntry(

@@ -1,6 +1,6 @@
 import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
-import { type CardAppearance, tagOf } from "#src/analysis/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { hasOwnAlert, tagAppearance, tagShapeOf } from "#src/analysis/appearance/card-status.ts";
 import { edgeStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
 import { groupStep } from "#src/analysis/appearance/group-appearance.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
@@ -23,6 +23,7 @@ import {
   decorationBoxes,
   noDecorations,
   outsideCountBox,
+  tagBox,
 } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
@@ -43,7 +44,7 @@ import { drawCard } from "./draw-card.ts";
 import { definePatterns, withNumbers } from "./draw-card-metrics.ts";
 import { drawContainers } from "./draw-containers.ts";
 import { type DrawnEdges, drawEdges } from "./draw-edges.ts";
-import { defineLogos } from "./draw-tile.ts";
+import { type DrawnCard, defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { enlargeNotes } from "./enlarge-notes.ts";
 import type { ImageBackground } from "./image-options.ts";
@@ -203,17 +204,17 @@ export function drawDiagram(
         card: options.hasCaptions ? printedCard(drawn, box, printOptions) : drawn.card,
         box,
         level: fitsColumn && isSketch ? columnLevelOf(drawn, box, zoom) : level,
-        severity: severityOf(id),
+        severity: hasOwnAlert(drawn.card) ? null : severityOf(id),
         step,
         isOnPath,
-        rows: appearance.rowsOf(drawn.card, ids, isOnPath, level),
+        rows: appearance.rowsOf(drawn.card, level),
       },
     ];
   });
   const decorations = new Map(
     cards.map((drawn) => {
       const icon = isSketch && drawn.card.state === "ok" ? bareIconBox(drawn.node) : undefined;
-      return [drawn.node.id, { ...cardDecorations(drawn.card, drawn.step !== undefined, drawn.level), icon }];
+      return [drawn.node.id, { ...cardDecorations(drawn, drawn.step !== undefined, drawn.level), icon }];
     }),
   );
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
@@ -266,9 +267,11 @@ export function drawDiagram(
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
     const cardOptions = { level: drawn.level, isSketch, keepsIcon: fitsColumn, severity, journeyRole, rows } as const;
     const textSide = scene.backdrops.get(node.id)?.textSide;
-    const cardSvg = drawCard(box, drawn, { ...cardOptions, textSide }, palette);
+    const decoration = decorationsOf(node.id);
+    const tag = decoration.tag && tagBox(box, decoration.tag, decoration);
+    const cardSvg = drawCard(box, drawn, { ...cardOptions, textSide, tag }, palette);
     const anchor = isShape(node) ? undefined : options.anchors?.get(node.id);
-    const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
+    const label = `${card.name} ${card.bar === null ? (tagAppearance(card)?.text ?? "") : card.status?.value}`.trim();
     return [
       anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
       step === undefined ? "" : drawStepBadge(box, step, palette),
@@ -334,12 +337,13 @@ export function drawDiagram(
   };
 }
 
-function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDetailLevel): CardDecorations {
-  const sheets = card.state === "down" ? 0 : sheetCount(card.machineCount);
+function cardDecorations({ card, node, group }: DrawnCard, hasStep: boolean, level: NodeDetailLevel): CardDecorations {
+  const hasSheets = card.state !== "down" && (group !== undefined || !card.isAnalyzed);
+  const tag = tagAppearance(card);
   return {
-    sheets,
+    sheets: hasSheets ? sheetCount(card.machineCount) : 0,
     hasStep,
-    hasTag: tagOf(card) !== null,
+    tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined),
     ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
   };
 }

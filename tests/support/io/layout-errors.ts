@@ -127,7 +127,7 @@ function decorationsOf(
   const decorations = [
     ["stack", { sheets: node && kind ? sheetCount(machineCount(node, kind, instances)) : 0 }],
     ["step", { hasStep: flow !== undefined && journeySteps(flow).stepByNode.has(id) }],
-    ["tag", { hasTag: id === bottleneckOf(report) }],
+    ["tag", { tag: id === bottleneckOf(report) ? { width: 128, height: 20 } : undefined }],
   ] as const;
   return decorations.flatMap(([type, decoration]) =>
     decorationBoxes(card, { ...plain, ...decoration }).map((box) => ({ type, id, box })),

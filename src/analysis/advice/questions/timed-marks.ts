@@ -76,11 +76,13 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, Tar
   const sources = settled.compiled.model.journeyIds.map((id) => resolved.design.journeys.get(id)?.source);
   return withReplicaLoads(settled.loads()).flatMap((row): AnswerMark[] => {
     const { id, demandUtilization, limitBasis } = row;
-    // A client's card shows its normal rate.
     const sentIn = (offered: readonly number[]): number => sum(offered.filter((_, index) => sources[index] === id));
-    const multiple = sentIn(result.network.offered) / sentIn(normalNetwork.offered);
+    const ratePerSecond = sentIn(result.network.offered);
+    const multiple = ratePerSecond / sentIn(normalNetwork.offered);
     if (multiple > 1.05)
-      return [{ node: id, role: "changed", label: `${formatMultiple(multiple)} traffic`, utilization: null }];
+      return [
+        { node: id, role: "changed", label: `${formatMultiple(multiple)} traffic`, utilization: null, ratePerSecond },
+      ];
     const node = resolved.nodeById.get(id);
     if (node === undefined || node.serving === null || ownerId(id) !== id) return [];
     const fleet = fleets.find((each) => each.node === id);

@@ -131,10 +131,10 @@ function fitTagText({ changeType, text }: ChangeMarker, fontSize: number, width:
 
 function tagOfItem(item: MarkedItem, { level, decorationsOf }: ItemScene): Tag {
   const { id, box, changeType } = item;
-  const { hasTag, hasStep } = decorationsOf(id);
+  const { tag, hasStep } = decorationsOf(id);
   const fontSize = tagFontSize(level);
-  // A full card's status, such as "Overloaded", is at the top right.
-  const isBelow = hasTag && level === "whole";
+  // A status, such as "Overloaded", can have the top edge.
+  const isBelow = tag !== undefined && tag.below === undefined;
   // Zoomed out, the text is so large that few changes fit unless the tag extends past the card's left edge.
   const overhang = hasMetricText(level) ? 0 : 2.5 * fontSize;
   const leftSpace = hasStep && !isBelow ? -2.5 * fontSize : overhang;

@@ -72,7 +72,7 @@ export const journeySteps = memoize((flow: JourneyFlowReport): JourneySteps => {
   };
 });
 
-export type TimedSteps = Pick<JourneySteps, "steps" | "meanMs" | "slowest">;
+type TimedSteps = Pick<JourneySteps, "steps" | "meanMs" | "slowest">;
 
 /** Returns the steps of the slowest 1% of requests, which add up to their mean latency. Null if the flow has no tail. */
 export const tailSteps = memoize((flow: JourneyFlowReport): TimedSteps | null => {
@@ -87,6 +87,18 @@ export const tailSteps = memoize((flow: JourneyFlowReport): TimedSteps | null =>
   const slowest = shown.find(({ nodeId }) => nodeId === placed.slowest?.nodeId) ?? null;
   return { steps: shown, meanMs: placed.meanMs, slowest };
 });
+
+/** The requests whose latency a journey's steps add up to. */
+export type StepMode = "average" | "slowest";
+
+/** Without a tail, the slowest 1% has steps without times, so that the layout stays still. */
+export function timedSteps(flow: JourneyFlowReport, mode: StepMode): TimedSteps {
+  if (mode === "average") return journeySteps(flow);
+  const tail = tailSteps(flow);
+  if (tail !== null) return tail;
+  const steps = journeySteps(flow).steps.map((step) => ({ ...step, visits: null, addedMs: null, hiddenMs: null }));
+  return { steps, meanMs: null, slowest: null };
+}
 
 /** Adds a database's replicas to the database, because they share a card. Sorts the steps by position. */
 function mergeReplicas(steps: readonly FlowStepReport[]): readonly FlowStepReport[] {
@@ -112,10 +124,10 @@ export function formatStepDuration(ms: number): string {
   return formatCompactDuration(ms, { digits: ms < 100 ? 2 : 3 });
 }
 
-/** Returns `+18 ms`, or `(9 ms)` for a step that adds nothing because it runs in parallel with a slower step. */
-export function formatStepLatency({ addedMs, hiddenMs }: JourneyStep): string {
+/** Returns `18 ms`, or `(9 ms)` for a step that adds nothing because it runs in parallel with a slower step. */
+export function formatStepTime({ addedMs, hiddenMs }: JourneyStep): string {
   if (hiddenMs !== null) return `(${formatStepDuration(hiddenMs)})`;
-  return addedMs === null ? "" : `+${formatStepDuration(addedMs)}`;
+  return addedMs === null ? "" : formatStepDuration(addedMs);
 }
 
 /** Returns how often a step runs, such as "20% of requests", or an empty string if it runs once per request. */

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import type { Position } from "../document.ts";
+import { overlaps } from "./box.ts";
 import { type CardDecorations, decorationBoxes, endBeforeCard, noDecorations } from "./card-decorations.ts";
 import { routeEdges } from "./edge-routing.ts";
 
 const card = { x: 0, y: 0, width: 194, height: 76 };
+const tag = { width: 128, height: 20 };
 const routes = {
   left: [
     { x: -80, y: 38 },
@@ -39,14 +41,20 @@ test("an arrow ends before the sheets of a stack", () => {
 
 test("an arrow ends before a tag only if the tag is in its way", () => {
   expect(tipAt("top", { hasStep: true })?.y).toBe(-2);
-  expect(tipAt("top", { hasTag: true })?.y).toBe(-19);
-  expect(tipAt("top", { hasTag: true, compactFontSize: 17 })?.y).toBe(-2);
-  expect(tipAt("bottom", { hasTag: true, compactFontSize: 17 })?.y).toBeGreaterThan(76 + 17);
+  expect(tipAt("top", { tag })?.y).toBe(-22);
+  expect(tipAt("top", { tag: { ...tag, below: 0 } })?.y).toBe(-2);
+  expect(tipAt("bottom", { tag: { ...tag, below: 0 } })?.y).toBe(76 + 22);
+});
+
+test.each([13, 17, 22, 26])("a wide tag leaves space for a step badge at font size %i", (compactFontSize) => {
+  const decorations = { sheets: 0, hasStep: true, tag: { ...tag, width: 240 }, compactFontSize };
+  const [first = card, second = card] = decorationBoxes(card, decorations);
+  expect(overlaps(first, second)).toBe(false);
 });
 
 test("a self-loop passes around the card's stack and tags", () => {
   const points = routeEdges(new Map([["a", card]]), [{ id: "e", source: "a", target: "a" }]).get("e")?.points ?? [];
-  const boxes = decorationBoxes(card, { sheets: 2, hasStep: true, hasTag: true });
+  const boxes = decorationBoxes(card, { sheets: 2, hasStep: true, tag });
   expect(Math.min(...points.map(({ y }) => y))).toBeLessThan(Math.min(...boxes.map(({ y }) => y)) - 10);
   expect(Math.max(...points.map(({ x }) => x))).toBeGreaterThan(
     Math.max(...boxes.map(({ x, width }) => x + width)) + 10,

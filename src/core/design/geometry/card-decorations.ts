@@ -1,6 +1,12 @@
 import type { Position } from "../document.ts";
 import { shortenEnd, tipOf } from "./arrow-heads.ts";
-import { type Box, bottomOf, overlaps, rightOf } from "./box.ts";
+import { type Box, bottomOf, overlaps, rightOf, type Size } from "./box.ts";
+
+/** The size of a status tag, which is centered above its card. */
+export interface TagShape extends Size {
+  /** If set, the tag is this far below the card instead. */
+  readonly below?: number | undefined;
+}
 
 /** The parts of a card that stick out of its layout box. */
 export interface CardDecorations {
@@ -8,15 +14,15 @@ export interface CardDecorations {
   readonly sheets: number;
   /** The journey step, at the top left corner. */
   readonly hasStep: boolean;
-  /** A status, such as "Overloaded". It's on the right of the top edge, or below a compact card. */
-  readonly hasTag: boolean;
-  /** The font size of a compact card, which scales its tags. Omitted for a full card. */
+  /** A status, such as "Overloaded". */
+  readonly tag?: TagShape | undefined;
+  /** The font size of a compact card, which scales its step badge. Omitted for a full card. */
   readonly compactFontSize?: number;
   /** The icon of a card without a face, relative to the card. Lines continue to it. */
   readonly icon?: Box | undefined;
 }
 
-export const noDecorations: CardDecorations = { sheets: 0, hasStep: false, hasTag: false };
+export const noDecorations: CardDecorations = { sheets: 0, hasStep: false };
 
 /** From this font size up, a card has no sheets, and its step badge is beside it. */
 const minimalFontSize = 22;
@@ -25,25 +31,36 @@ const arrowGap = 2;
 /** Half the width of an arrowhead. */
 const arrowRadius = 4;
 
-/** Returns the boxes around a card that labels and arrowheads avoid. The sizes must match the card's CSS. */
-export function decorationBoxes(
+/** The right end of a step badge on a card's top edge, in ems from the card's left side. */
+const stepEnd = 2.4;
+
+/** Positions a tag, for the canvas, for images, and for the labels that avoid it. */
+export function tagBox(
   card: Box,
-  { sheets, hasStep, hasTag, compactFontSize }: CardDecorations,
-): readonly Box[] {
+  tag: TagShape,
+  { hasStep, compactFontSize = 13 }: Omit<CardDecorations, "sheets">,
+): Box {
+  const { width, height, below } = tag;
+  const centered = card.x + (card.width - width) / 2;
+  if (below !== undefined) return { x: centered, y: bottomOf(card) + below, width, height };
+  const badgeEnd = card.x + (compactFontSize < minimalFontSize ? stepEnd * compactFontSize : 6);
+  return { x: hasStep ? Math.max(centered, badgeEnd) : centered, y: card.y - height, width, height };
+}
+
+/** Returns the boxes around a card that labels and arrowheads avoid. The sizes must match the card's CSS. */
+export function decorationBoxes(card: Box, decorations: CardDecorations): readonly Box[] {
+  const { sheets, hasStep, tag, compactFontSize } = decorations;
   const { x, y, width, height } = card;
   const em = compactFontSize ?? 13;
+  const boxes: Box[] = tag === undefined ? [] : [tagBox(card, tag, decorations)];
   if (em >= minimalFontSize) {
-    const step = { x: x + 5 - 1.6 * em, y: y - 8, width: 1.6 * em, height: 1.16 * em };
-    const status = { x: x + width / 2 - 110, y: y + height, width: 220, height: 33 };
-    return [...(hasStep ? [step] : []), ...(hasTag ? [status] : [])];
+    if (hasStep) boxes.push({ x: x + 5 - 1.6 * em, y: y - 8, width: 1.6 * em, height: 1.16 * em });
+    return boxes;
   }
   const stack = sheets * sheetOffset;
   const rise = compactFontSize === undefined ? 17 : 1.36 * em - 3;
-  const tag = { x: x + width - 12 - 7.4 * em, y: y - rise, width: 7.4 * em, height: rise };
-  const boxes: Box[] = [];
   if (sheets > 0) boxes.push({ x: x + stack, y: y - stack, width, height });
   if (hasStep) boxes.push({ x: x + 6, y: y - rise, width: 1.9 * em, height: rise });
-  if (hasTag) boxes.push(compactFontSize === undefined ? tag : { ...tag, y: y + height, height: 1.36 * em });
   return boxes;
 }
 

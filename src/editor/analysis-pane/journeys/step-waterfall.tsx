@@ -2,14 +2,13 @@ import { useState } from "react";
 import { stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
 import {
   formatStepDuration,
+  formatStepTime,
   type JourneyStep,
   journeySteps,
-  type TimedSteps,
-  tailSteps,
+  timedSteps,
 } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isBacklogged } from "#src/core/engine/model/journey-outcome.ts";
-import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -45,7 +44,7 @@ export function StepWaterfall({ journeyId, name }: { readonly journeyId: string;
   const average = journeySteps(flow);
   if (average.edgeIds.size === 0)
     return <p className={styles["note"]}>Click a connection to add it to this journey.</p>;
-  const { steps, meanMs, slowest } = isTail ? slowestSteps(flow) : average;
+  const { steps, meanMs, slowest } = timedSteps(flow, mode);
   const isPending = isTail && flow.tail === undefined;
   const isCapped = !isExpanded && steps.length > maxSteps + 1;
   const shown = isCapped ? steps.filter((step, index) => index < maxSteps || step === slowest) : steps;
@@ -87,14 +86,6 @@ export function StepWaterfall({ journeyId, name }: { readonly journeyId: string;
   );
 }
 
-/** Without a tail, the steps are listed without times, so that the layout stays still. */
-function slowestSteps(flow: JourneyFlowReport): TimedSteps {
-  const tail = tailSteps(flow);
-  if (tail !== null) return tail;
-  const steps = journeySteps(flow).steps.map((step) => ({ ...step, visits: null, addedMs: null, hiddenMs: null }));
-  return { steps, meanMs: null, slowest: null };
-}
-
 interface StepRowProps {
   readonly step: JourneyStep;
   readonly totalMs: number;
@@ -127,14 +118,9 @@ function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
         ) : null}
       </span>{" "}
       <span className={styles["latency"]} data-state={isOverloaded ? "over" : undefined}>
-        {isOverloaded ? "Overloaded" : formatTime(step)}
+        {isOverloaded ? "Overloaded" : formatStepTime(step)}
         {isSlowest ? <VisuallyHidden>, the slowest step</VisuallyHidden> : null}
       </span>
     </div>
   );
-}
-
-function formatTime({ addedMs, hiddenMs }: JourneyStep): string {
-  if (hiddenMs !== null) return `(${formatStepDuration(hiddenMs)})`;
-  return addedMs === null ? "" : formatStepDuration(addedMs);
 }

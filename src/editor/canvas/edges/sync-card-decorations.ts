@@ -1,11 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
 import { cardScales } from "#src/analysis/appearance/card-layout.ts";
-import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
-import { machineCount, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { setSizeOf, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import type { CardDecorations, TagShape } from "#src/core/design/geometry/card-decorations.ts";
 import { definedFields, getOrCreate, sameEntries } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -13,29 +11,44 @@ import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
-import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasStore } from "../canvas-store.ts";
 import type { ScreenSize } from "../detail-levels.ts";
-import { nodeReport } from "../report-by-id.ts";
 
 type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
 
 /** The stacks and tags that arrowheads and labels avoid. Equal values share one object, and plain cards have no entry. */
 export const cardDecorationsSlice = defineSlice<DecorationsByNode>(() => new Map());
 
+/** The tags on the canvas, by card ID. The map is mutable, and a new wrapper announces its changes. */
+const tagsSlice = defineSlice(() => ({ shapes: new Map<string, TagShape>() }));
+
+/** Makes labels and arrowheads avoid a tag, until the returned function is called. */
+export function registerTag(session: Session, id: string, shape: TagShape): () => void {
+  const ui = uiStore(session);
+  const announce = (): void => {
+    const before = ui.get(tagsSlice);
+    // One render can add hundreds of tags, so only the first of these callbacks announces them.
+    queueMicrotask(() => {
+      if (ui.get(tagsSlice) === before) ui.set(tagsSlice, { ...before });
+    });
+  };
+  const { shapes } = ui.get(tagsSlice);
+  shapes.set(id, shape);
+  announce();
+  return () => {
+    shapes.delete(id);
+    announce();
+  };
+}
+
 const interned = new Map<string, CardDecorations>();
 
-function intern(sheets: number, hasStep: boolean, hasTag: boolean, size: ScreenSize, icon?: Box): CardDecorations {
-  const key = `${sheets} ${hasStep} ${hasTag} ${size} ${icon?.x} ${icon?.width}`;
+function intern(sheets: number, hasStep: boolean, size: ScreenSize, tag?: TagShape, icon?: Box): CardDecorations {
+  const key = `${sheets} ${hasStep} ${size} ${tag?.width} ${tag?.height} ${tag?.below} ${icon?.x} ${icon?.width}`;
   const compactFontSize = size === "whole" || size === "far" ? undefined : cardScales[size].fontSize;
-  return getOrCreate(interned, key, () => ({
-    sheets,
-    hasStep,
-    hasTag,
-    ...definedFields({ compactFontSize, icon }),
-  }));
+  return getOrCreate(interned, key, () => ({ sheets, hasStep, ...definedFields({ compactFontSize, tag, icon }) }));
 }
 
 /** Keeps `cardDecorationsSlice` up to date. Returns a function that stops it. */
@@ -48,7 +61,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
   update();
   const stops = [
     session.store.subscribe((state, before) => {
-      const isSame = state.design.nodes === before.design.nodes && state.headline === before.headline;
+      const isSame = state.design.nodes === before.design.nodes && state.redaction === before.redaction;
       const selectsIcon =
         state.selectedNodes !== before.selectedNodes &&
         [...state.selectedNodes, ...before.selectedNodes].some(
@@ -61,10 +74,10 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
     }),
     ui.subscribe(journeyHighlightSlice, update),
     ui.subscribe(expandedNodeSlice, update),
-    ui.subscribe(blastRadiusSlice, update),
+    ui.subscribe(tagsSlice, update),
     onDisplayChange(session, update),
     ui.subscribe(playbackSlice, (state, before) => {
-      if (state.live !== before.live) update();
+      if ((state.live === null) !== (before.live === null)) update();
     }),
   ];
   return () => callAll(stops);
@@ -73,39 +86,34 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
 function collectDecorations(session: Session, size: ScreenSize): DecorationsByNode {
   if (size === "far") return new Map();
   const state = session.getState();
-  const headline = shouldShowMetrics(state) ? state.headline : null;
-  const { live } = uiStore(session).get(playbackSlice);
-  const steps = uiStore(session).get(journeyHighlightSlice)?.path?.stepByNode;
-  const expandedId = uiStore(session).get(expandedNodeSlice);
-  const marks = uiStore(session).get(blastRadiusSlice)?.nodes;
+  const ui = uiStore(session);
+  const hasMetrics = shouldShowMetrics(state) || ui.get(playbackSlice).live !== null;
+  const steps = ui.get(journeyHighlightSlice)?.path?.stepByNode;
+  const expandedId = ui.get(expandedNodeSlice);
+  const { shapes: tags } = ui.get(tagsSlice);
   const decorations = new Map<string, CardDecorations>();
   const { design: shown, shownAs, members } = displayedGroups(session);
   for (const node of state.design.nodes.values()) {
-    const [metrics, liveNode] = [nodeReport(headline, node.id), live?.nodes.get(node.id)];
-    const status = liveNode === undefined ? stateOfEdgesInto(metrics) : liveStateOfEdgesInto(liveNode);
+    const { id } = node;
+    const hasStep = steps?.has(id) === true;
+    const group = shownAs.get(id);
+    if (group !== undefined) {
+      const stack = sheetCount(members.get(group)?.length ?? 0);
+      const hasGroupStep = hasStep || decorations.get(group)?.hasStep === true;
+      decorations.set(group, intern(stack, hasGroupStep, size, tags.get(group)));
+      continue;
+    }
+    if (members.has(id)) continue;
     const kind = catalog.get(node.kind);
-    const sheets =
-      kind === undefined || status === "down" || node.id === expandedId
-        ? 0
-        : sheetCount(
-            machineCount(
-              withoutReplacedStandbys(node, drawnReaders(state.design, catalog, node.id)),
-              kind,
-              metrics?.instances,
-            ),
-          );
-    const hasStep = steps?.has(node.id) === true;
-    const hasTag = status !== "normal" || Boolean(marks?.get(node.id)?.role);
+    // A card with metrics has a count instead of sheets.
+    const isSketch = !hasMetrics && state.redaction?.includes(id) !== true;
+    const sheets = kind && isSketch && id !== expandedId ? sheetCount(setSizeOf(node, kind).machineCount) : 0;
+    const tag = tags.get(id);
     // A selected card shows its face, and metrics fill its width.
-    const isBare = !shouldShowMetrics(state) && !liveNode && !hasStep && !hasTag && !state.selectedNodes.has(node.id);
-    const icon = isBare ? bareIconBox(shown.nodes.get(node.id) ?? node) : undefined;
-    const card = shownAs.get(node.id);
-    if (card !== undefined) {
-      const others = decorations.get(card) ?? noDecorations;
-      const stack = sheetCount(members.get(card)?.length ?? 0);
-      decorations.set(card, intern(stack, hasStep || others.hasStep, hasTag || others.hasTag, size));
-    } else if (icon) decorations.set(node.id, intern(0, false, false, size, icon));
-    else if (sheets > 0 || hasStep || hasTag) decorations.set(node.id, intern(sheets, hasStep, hasTag, size));
+    const isBare = isSketch && !hasStep && !tag && !state.selectedNodes.has(id);
+    const icon = isBare ? bareIconBox(shown.nodes.get(id) ?? node) : undefined;
+    if (icon) decorations.set(id, intern(0, false, size, undefined, icon));
+    else if (sheets > 0 || hasStep || tag) decorations.set(id, intern(sheets, hasStep, size, tag));
   }
   return decorations;
 }

@@ -1,18 +1,21 @@
 import { type JSX, memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { formatCardMetric, tagAppearance, tagOf } from "#src/analysis/appearance/card-appearance.ts";
+import { formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
 import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
-import { shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { describeStatus, hasOwnAlert, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
 import {
   enteringRate,
   type GroupAppearance,
   groupAppearance,
   groupStep,
 } from "#src/analysis/appearance/group-appearance.ts";
+import { journeyCard } from "#src/analysis/appearance/journey-card.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { getOrCreate, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
@@ -40,10 +43,10 @@ import { textLevelOf } from "../detail-levels.ts";
 import { Badge, badgeTextOf } from "../journey/step-badge.tsx";
 import cardStyles from "../nodes/card.module.css";
 import { CardHeader } from "../nodes/card-header.tsx";
-import { CardMetrics, StepMetrics } from "../nodes/card-metrics.tsx";
-import { CardTagLabel } from "../nodes/card-tag.tsx";
+import { CardMetrics } from "../nodes/card-metrics.tsx";
+import { CardTag } from "../nodes/card-tag.tsx";
 import { RiskIcon } from "../nodes/risk-icon.tsx";
-import { createCardSelector } from "../nodes/use-card.ts";
+import { createCardSelector, shownJourneyOf, useJourneyChoice } from "../nodes/use-card.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { edgeReport } from "../report-by-id.ts";
 import styles from "./group-card.module.css";
@@ -61,7 +64,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   const { session } = useCanvasTools();
   const groups = useCanvas((state) => state.groups);
   const ids = useMemo(() => [id, ...idsOf(groups.members.get(id) ?? [])], [groups, id]);
-  const appearance = useGroupAppearance(record);
+  const appearance = useGroupAppearance(record, ids);
   const hasMetrics = useSession(shouldShowMetrics);
   const worstSeverity = useUi(findingsSlice, (findings) => openRisksOfCard(findings, groups, id)[0]?.severity ?? null);
   const severity = hasMetrics ? worstSeverity : null;
@@ -80,15 +83,17 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   const size = useCanvas((state) => (isRenaming ? textLevelOf(state.size) : state.size));
   const isLive = useUi(playbackSlice, ({ live }) => live !== null);
   const { card, contents, inventory } = appearance;
-  const shown = shownNumbers(card, useToggleValue(showAllNumbers) || isLive, hasMetrics && isOnPath === true);
+  const hasAllNumbers = useToggleValue(showAllNumbers);
+  const tone = toneOf(card);
   const level = textLevelOf(size);
-  const tag = tagAppearance(card);
+  const tag = size === "far" ? null : tagAppearance(card);
   return (
     <div
       className={classNames(
         cardStyles["card"],
         cardStyles[size],
-        cardStyles[card.state],
+        cardStyles[tone],
+        card.isAnalyzed && cardStyles["analyzed"],
         styles["card"],
         isOnPath !== null && cardStyles[isOnPath ? "onPath" : "offPath"],
         selected && cardStyles["selected"],
@@ -98,7 +103,9 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
       data-category={card.category}
       data-colour={card.color}
       data-sheets={!hasMetricText(level) || card.state === "down" ? 0 : sheetCount(card.machineCount)}
-      data-shown={shown}
+      data-tone={tone}
+      data-journey={card.journeyRole}
+      data-quiet={showsNumbers(card, level, hasAllNumbers || isLive) ? undefined : ""}
       title={size === "far" ? card.name : undefined}
     >
       <span id={descriptionId(id)} hidden>
@@ -126,8 +133,9 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
               : card.caption}
           </span>
           <CardMetrics card={card} level={size} />
-          {shown === "step" && <StepMetrics ids={ids} level={size} />}
-          {size === "tiny" ? null : <RiskIcon id={id} severity={severity} className={cardStyles["risk"]} />}
+          {size === "tiny" || hasOwnAlert(card) ? null : (
+            <RiskIcon id={id} severity={severity} className={cardStyles["risk"]} />
+          )}
           <ToggleButton
             id={id}
             isCollapsed
@@ -137,7 +145,16 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
         </div>
       )}
       {size === "far" || step === null ? null : <Badge {...step} />}
-      {tag === null ? null : <CardTagLabel {...tag} size={size} />}
+      {tag && (
+        <CardTag
+          {...tag}
+          {...collapsedSize}
+          id={id}
+          level={level}
+          isContained={record.parent !== undefined}
+          hasStep={step !== null}
+        />
+      )}
     </div>
   );
 });
@@ -146,7 +163,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
 function describeGroup({ card, inventory }: GroupAppearance, severity: Severity | null): string {
   const { name, caption, throughput, status, worstName } = card;
   const spoken = status?.isUtilization ? { ...status, label: "utilization" } : status;
-  const worst = spoken === null ? "" : `${worstName} ${formatCardMetric(spoken)}`;
+  const worst = spoken === null ? "" : `${card.journeyRole ? "" : worstName} ${formatCardMetric(spoken)}`;
   return joinNonEmpty(
     [
       name,
@@ -155,7 +172,7 @@ function describeGroup({ card, inventory }: GroupAppearance, severity: Severity 
       inventory,
       throughput === null ? "" : formatCardMetric(throughput).replace(/\w+\/s\b/, "per second"),
       worst.trim(),
-      tagOf(card)?.toLowerCase() ?? (card.isBottleneck ? "bottleneck" : ""),
+      ...describeStatus(card),
       severity === null ? "" : `${severity} risk`,
     ],
     ", ",
@@ -163,7 +180,8 @@ function describeGroup({ card, inventory }: GroupAppearance, severity: Severity 
 }
 
 /** Summarizes the cards that a collapsed group's members would show, in the analysis, an outage, or a simulation. */
-function useGroupAppearance(group: DesignNode): GroupAppearance {
+function useGroupAppearance(group: DesignNode, ids: readonly string[]): GroupAppearance {
+  const journey = useJourneyChoice();
   const groups = useCanvas((state) => state.groups);
   const live = useUi(playbackSlice, (state) => state.live);
   const blast = useUi(blastRadiusSlice);
@@ -177,7 +195,8 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
     let lastInputs: readonly unknown[] = [];
     return (state: SessionState): GroupAppearance => {
       const { diagram, headline, nodeMetrics } = state;
-      const inputs = [diagram, headline, nodeMetrics];
+      const shownJourney = journey && hasMetrics ? shownJourneyOf(state, journey) : null;
+      const inputs = [diagram, headline, nodeMetrics, shownJourney?.row];
       if (appearance !== null && inputs.every((input, index) => input === lastInputs[index])) return appearance;
       lastInputs = inputs;
       const rateOf = (id: string) =>
@@ -192,7 +211,6 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
             kind,
             hasMetrics: redaction?.includes(id) ?? hasMetrics,
             live: liveNode,
-            isLiveBottleneck: live?.bottleneck === id,
             impact,
             isUnaffected: blast !== null && impact === undefined,
           }),
@@ -201,9 +219,10 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
           impact?.utilization ?? (liveNode ? liveNode.offeredUtilization : nodeMetrics.get(id)?.demandUtilization) ?? 0;
         return { card: selectCard(state), utilization };
       });
-      appearance = shareStructure(appearance, next);
+      const card = shownJourney === null ? next.card : journeyCard(next.card, shownJourney, ids);
+      appearance = shareStructure(appearance, { ...next, card });
       return appearance;
     };
-  }, [group, groups, live, blast, redaction, hasMetrics]);
+  }, [group, ids, journey, groups, live, blast, redaction, hasMetrics]);
   return useSession(selector);
 }

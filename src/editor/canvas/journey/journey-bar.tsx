@@ -1,7 +1,7 @@
 import { ChevronDown, ListOrdered, Route, X } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import { hasStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
-import { formatStepDuration, type JourneySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { formatStepDuration, type JourneySteps, tailSteps } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { allSteps, sequenceSteps } from "#src/analysis/metrics/steps/sequence-steps.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
@@ -13,6 +13,8 @@ import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { type JourneyHighlight, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { stepModeSlice } from "#src/editor/shared/journeys/step-mode.ts";
+import { useTail } from "#src/editor/shared/journeys/use-tail.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
@@ -91,6 +93,11 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
   const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;
   // Numbered steps skip forwarding and include async calls, so their count can differ.
   const isNumbered = useSession(({ design }) => hasStepNumbers(design, catalog));
+  const isTail = useUi(stepModeSlice) === "slowest";
+  // The cards need the tail even if the pane doesn't list the steps.
+  useTail(isTail ? journeyId : null);
+  const flow = useSession(({ report }) => findRow(report?.journeys, journeyId)?.flow);
+  const totalMs = isTail ? flow && tailSteps(flow)?.meanMs : meanMs;
   const count = formatQuantity(lastNumber, isNumbered ? "call" : "step");
   if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
   if (areMetricsHidden) return count;
@@ -101,9 +108,11 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
       </>
     );
   }
+  if (totalMs == null) return count;
   return (
     <>
-      {count} {lastNumber === 1 ? "adds" : "add up to"} <b>{formatStepDuration(meanMs)}</b> mean latency
+      {count} {lastNumber === 1 ? "adds" : "add up to"} <b>{formatStepDuration(totalMs)}</b>{" "}
+      {isTail ? "in the slowest 1%" : "mean latency"}
     </>
   );
 }

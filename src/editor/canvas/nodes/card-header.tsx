@@ -12,6 +12,7 @@ import { NameEditor } from "../text/name-editor.tsx";
 import { NodeTextEditor, type NodeTextField } from "../text/node-text-editor.tsx";
 import { KeepsIconsContext } from "../use-detail-level.ts";
 import styles from "./card.module.css";
+import textStyles from "./card-text.module.css";
 import { DataLine } from "./data-line.tsx";
 
 interface CardHeaderProps extends Size {
@@ -20,7 +21,7 @@ interface CardHeaderProps extends Size {
   readonly subtitle: string;
   readonly zones?: string | undefined;
   readonly data?: string | undefined;
-  readonly isSource?: boolean | undefined;
+  readonly count?: string | undefined;
   readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
   readonly editing: NodeTextField | null;
@@ -42,7 +43,7 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
   const description = node.description ?? (editing === "description" ? "" : undefined);
   const cardStyle = node.collapsed ? undefined : node.cardStyle;
   const content = layoutCard({ ...props, name, description, cardStyle }, props, { ...props, keepsIcon });
-  const { name: layout, tile, text, data, caption: visibleCaption, lastLine } = content;
+  const { name: layout, tile, text, data, caption: visibleCaption, count } = content;
   const isShortened = layout.isShrunk || visibleCaption !== caption;
   const tilePosition = tile ? ({ "--tile-x": `${tile.x}px`, "--tile-y": `${tile.y}px` } as CSSProperties) : undefined;
   const column: CSSProperties = { marginLeft: text.x, textAlign: content.isStacked ? "center" : "left" };
@@ -61,12 +62,15 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
           className={styles["tile"]}
         />
       )}
-      <span className={styles["text"]} style={{ ...column, marginTop: text.y, width: text.width, height: text.height }}>
+      <span
+        className={textStyles["text"]}
+        style={{ ...column, marginTop: text.y, width: text.width, height: text.height }}
+      >
         {editing === "name" ? (
           <NameEditor id={node.id} name={name} className={styles["editor"]} />
         ) : (
           <span
-            className={styles["name"]}
+            className={textStyles["name"]}
             data-name={name}
             dir={isRightToLeft(name) ? "rtl" : "ltr"}
             style={fontOf(layout)}
@@ -78,17 +82,20 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
           <NodeTextEditor node={node} field={editing} style={descriptionStyle} />
         ) : (
           description && (
-            <span className={styles["description"]} style={fontOf(content.description)}>
+            <span className={textStyles["description"]} style={fontOf(content.description)}>
               {content.description.lines.join("\n")}
             </span>
           )
         )}
         {data.lines.length > 0 && <DataLine nodeId={node.id} text={data.lines.join("\n")} style={fontOf(data)} />}
-        {visibleCaption === "" ? null : <span className={styles["caption"]}>{visibleCaption}</span>}
+        {visibleCaption === "" ? null : <span className={textStyles["caption"]}>{visibleCaption}</span>}
       </span>
-      {lastLine === "" ? null : (
-        <span className={styles["lastLine"]} style={column}>
-          {lastLine}
+      {count && (
+        <span
+          className={textStyles["count"]}
+          style={{ left: count.x, top: count.y, width: count.width, lineHeight: `${count.height}px` }}
+        >
+          {props.count}
         </span>
       )}
     </div>

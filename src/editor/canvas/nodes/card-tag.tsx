@@ -1,28 +1,30 @@
-import { memo, type ReactElement } from "react";
-import type { TagAppearance } from "#src/analysis/appearance/card-appearance.ts";
-import { tagIcons } from "#src/analysis/appearance/card-icons.ts";
-import { classNames } from "#src/editor/widgets/class-names.ts";
-import type { ScreenSize } from "../detail-levels.ts";
+import { memo, type ReactElement, useLayoutEffect, useMemo } from "react";
+import { cardScales, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { type TagAppearance, tagShapeOf } from "#src/analysis/appearance/card-status.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { tagBox } from "#src/core/design/geometry/card-decorations.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { registerTag } from "../edges/sync-card-decorations.ts";
 import styles from "./card-tag.module.css";
 
-interface CardTagLabelProps extends TagAppearance {
-  readonly size: ScreenSize;
+/** The size is the card's. */
+interface CardTagProps extends TagAppearance, Size {
+  readonly id: string;
+  readonly level: NodeDetailLevel;
+  readonly isContained: boolean;
+  readonly hasStep: boolean;
 }
 
-export const CardTagLabel = memo(function CardTagLabel({
-  icon,
-  text,
-  state,
-  size,
-}: CardTagLabelProps): ReactElement | null {
-  // A far card shows its state with its fill and border.
-  if (size === "far") return null;
-  const { outline, mark } = tagIcons[icon];
+export const CardTag = memo(function CardTag(props: CardTagProps): ReactElement {
+  const { id, text, tone, level, hasStep } = props;
+  const session = useSessionCommands();
+  const { width, height, below } = tagShapeOf(props, level, props.isContained);
+  const shape = useMemo(() => ({ width, height, below }), [width, height, below]);
+  useLayoutEffect(() => registerTag(session, id, shape), [session, id, shape]);
+  const card = { x: 0, y: 0, width: props.width, height: props.height };
+  const { x, y } = tagBox(card, shape, { hasStep, compactFontSize: cardScales[level].fontSize });
   return (
-    <span className={classNames(styles["tag"], styles[state], styles[size])} data-tag={icon}>
-      <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={outline + mark} />
-      </svg>
+    <span className={styles["tag"]} style={{ left: x, top: y, width, height }} data-tag={tone}>
       {text}
     </span>
   );

@@ -1,9 +1,9 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { tagAppearance } from "#src/analysis/appearance/card-appearance.ts";
 import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
-import { shownNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
+import { hasOwnAlert, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
@@ -34,8 +34,8 @@ import { describeNodeForScreenReader } from "../text/screen-reader-text.ts";
 import { descriptionKey } from "../text/start-editing.ts";
 import styles from "./card.module.css";
 import { CardHeader } from "./card-header.tsx";
-import { CardMetrics, StepMetrics } from "./card-metrics.tsx";
-import { CardTagLabel } from "./card-tag.tsx";
+import { CardMetrics } from "./card-metrics.tsx";
+import { CardTag } from "./card-tag.tsx";
 import dataStyles from "./data-line.module.css";
 import iconStyles from "./icon-card.module.css";
 import { isPeerOfSelection } from "./is-peer-of-selection.ts";
@@ -43,7 +43,7 @@ import peerStyles from "./peer.module.css";
 import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
 import { ShapeBody } from "./shape-body.tsx";
-import { type CardSources, isSketched, useCard } from "./use-card.ts";
+import { type CardSources, isSketched, useCard, useJourneyChoice } from "./use-card.ts";
 
 /** Renders a component. Its metrics are read from the session by ID, never through React Flow's node data. */
 export const ComponentNode = memo(function ComponentNode(props: NodeProps<DesignFlowNode>) {
@@ -58,14 +58,12 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
   const severity = hasMetrics ? worstSeverity : null;
   const isExpanded = useIsExpanded(id);
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(id));
-  const isLiveBottleneck = useUi(playbackSlice, (state) => state.live?.bottleneck === id);
   const impact = useUi(blastRadiusSlice, (blast) => (blast === null ? undefined : (blast.nodes.get(id) ?? null)));
   const isDimmed = useIsDimmed(id);
   const journeyRole = useJourneyRole(id);
   const isOtherStore = useUi(otherStoresSlice, (ids) => ids?.has(id) === true);
   const hasAllNumbers = useToggleValue(showAllNumbers);
-  // An interview shows a journey without its metrics.
-  const hasReport = useSession(({ report }) => report !== null);
+  const journey = useJourneyChoice();
   const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const editing = useCanvas(({ renaming }) => editedField(renaming, id));
@@ -103,7 +101,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
         kind,
         hasMetrics,
         live,
-        isLiveBottleneck,
+        journey,
         impact: impact ?? undefined,
         isUnaffected: impact === null,
       }}
@@ -111,7 +109,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
       isExpanded={isExpanded}
       severity={severity}
       hasNumbers={hasAllNumbers || live !== undefined || Boolean(impact)}
-      isOnPath={hasReport && journeyRole === "on-path"}
+      isOnPath={journeyRole === "on-path"}
       isMarked={selected || isTarget || isOutlined || journeyRole === "on-path"}
       editing={editing}
       className={className}
@@ -165,24 +163,27 @@ function Card(props: CardProps): ReactElement {
   const card = useCard(sources);
   const isSketch = isSketched(sources);
   const level = textLevelOf(size);
-  const tag = tagAppearance(card);
-  const shown = shownNumbers(card, hasNumbers, isOnPath);
+  const tone = toneOf(card);
+  // A far card shows its status with its fill and border.
+  const tag = size === "far" ? null : tagAppearance(card);
   const hasFace = size !== "far" && !isExpanded;
   const isIcon = node.cardStyle === "icon";
-  const isBare = isIcon && !props.isMarked && card.state === "ok" && (card.color ?? card.mark) == null;
-  const hasSheets = hasFace && hasMetricText(level) && card.state !== "down" && !isIcon;
-  const isNameOnly = isSketch || card.isSource;
+  const isBare = isIcon && !props.isMarked && tone === "plain" && (card.color ?? card.mark) == null;
+  const hasSheets = hasFace && hasMetricText(level) && card.state !== "down" && !isIcon && !card.isAnalyzed;
   return (
     <div
       className={classNames(
         styles["card"],
         styles[size],
-        styles[card.state],
-        isNameOnly && styles["nameOnly"],
+        styles[tone],
+        card.isAnalyzed && styles["analyzed"],
+        isSketch && styles["nameOnly"],
         className,
       )}
       title={size === "far" ? card.name : undefined}
-      data-shown={shown}
+      data-tone={tone}
+      data-journey={card.journeyRole}
+      data-quiet={showsNumbers(card, level, hasNumbers) ? undefined : ""}
       data-role={card.mark?.role}
       data-category={card.category}
       data-colour={card.color}
@@ -199,20 +200,31 @@ function Card(props: CardProps): ReactElement {
             subtitle={card.subtitle}
             zones={card.zones}
             data={card.data}
-            isSource={card.isSource}
+            count={card.count}
             level={size}
             isSketch={isSketch}
             editing={editing}
             width={props.width}
             height={props.height}
           />
-          {isNameOnly ? null : <CardMetrics card={card} level={size} />}
-          {isNameOnly || shown !== "step" ? null : <StepMetrics ids={[node.id]} level={size} width={props.width} />}
-          {size === "tiny" ? null : <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />}
+          {isSketch ? null : <CardMetrics card={card} level={size} />}
+          {size === "tiny" || hasOwnAlert(card) ? null : (
+            <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />
+          )}
         </div>
       )}
       {children}
-      {tag === null ? null : <CardTagLabel {...tag} size={size} />}
+      {tag && (
+        <CardTag
+          {...tag}
+          id={node.id}
+          level={level}
+          width={props.width}
+          height={props.height}
+          isContained={node.parent !== undefined}
+          hasStep={isOnPath}
+        />
+      )}
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { selectEntity, selectedEntitySlice } from "#src/editor/shared/data-model
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import cardStyles from "./card.module.css";
+import textStyles from "./card-text.module.css";
 import styles from "./data-line.module.css";
 
 interface DataLineProps {
@@ -27,7 +27,7 @@ export function DataLine({ nodeId, text, style }: DataLineProps): JSX.Element {
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the inspector has a button for each entity.
-    <span className={`${cardStyles["description"]} ${styles["data"]}`} style={style} onClick={selectNext}>
+    <span className={`${textStyles["description"]} ${styles["data"]}`} style={style} onClick={selectNext}>
       {text}
     </span>
   );

@@ -8,7 +8,7 @@ test("a card keeps its identity until something that it shows changes", () => {
   const node = { id: "api", kind: "service" };
   const kind = catalog.get(node.kind);
   if (kind === undefined) throw new Error("No service type");
-  const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
+  const sources = { node, kind, hasMetrics: true, live: undefined, impact: undefined };
   const select = createCardSelector(sources);
   const cardAt = (demandPerSecond: number) => {
     const load = {
@@ -43,7 +43,7 @@ test("a provider that is assumed to have no limit shows its rate, but no utiliza
     whatIfEffects: [],
     nodeMetrics: new Map([[node.id, { id: node.id, ...load, state: "ok", availability: 1 }]]),
   };
-  const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
+  const sources = { node, kind, hasMetrics: true, live: undefined, impact: undefined };
   expect(createCardSelector(sources)(state as SessionState)).toMatchObject({
     caption: "No limit assumed",
     throughput: { value: "20" },
@@ -70,6 +70,6 @@ test.each([
     redaction: null,
     nodeMetrics: new Map(),
   };
-  const sources = { node, kind, hasMetrics: true, live: undefined, isLiveBottleneck: false, impact: undefined };
+  const sources = { node, kind, hasMetrics: true, live: undefined, impact: undefined };
   expect(createCardSelector(sources)(state as SessionState).caption).toMatch(caption);
 });

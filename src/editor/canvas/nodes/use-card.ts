@@ -9,21 +9,30 @@ import {
 } from "#src/analysis/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
+import { journeyCard, type ShownJourney } from "#src/analysis/appearance/journey-card.ts";
+import { limitMarksOf } from "#src/analysis/appearance/limit-marks.ts";
 import { liveAppearance } from "#src/analysis/appearance/live-appearance.ts";
 import { nodeCaption } from "#src/analysis/appearance/node-appearance.ts";
 import { whatIfCaption } from "#src/analysis/appearance/what-if-caption.ts";
 import { isAutoSized } from "#src/analysis/compile/auto-size.ts";
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
-import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
+import type { FirstLimit } from "#src/analysis/metrics/first-limit.ts";
 import type { LiveNode } from "#src/analysis/metrics/simulation/live-state.ts";
+import type { StepMode } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule, userSettings } from "#src/core/design/guesses.ts";
+import { journeyIdOf } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { findRow } from "#src/core/results/journey-rows.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 
 export interface CardSources {
@@ -31,11 +40,35 @@ export interface CardSources {
   readonly kind: ComponentKind;
   readonly hasMetrics: boolean;
   readonly live: LiveNode | undefined;
-  readonly isLiveBottleneck: boolean;
   readonly impact: AnswerMark | undefined;
-  /** True if a previewed failure doesn't affect the component. The failure can move the bottleneck elsewhere. */
+  /** True if a previewed failure doesn't affect the component. The failure can move the first limit elsewhere. */
   readonly isUnaffected?: boolean;
+  readonly journey?: JourneyChoice | null;
 }
+
+interface JourneyChoice {
+  /** The ID of a journey or of one of its rows. */
+  readonly id: string;
+  readonly mode: StepMode;
+}
+
+/** Returns the journey whose numbers the cards show. It keeps its identity while only those numbers change. */
+export function useJourneyChoice(): JourneyChoice | null {
+  const id = useUi(journeyHighlightSlice, (highlight) => (highlight?.path ? highlight.journeyId : null));
+  const mode = useUi(journeyHighlightSlice, (highlight) => highlight?.mode ?? "average");
+  return useMemo(() => (id === null ? null : { id, mode }), [id, mode]);
+}
+
+export function shownJourneyOf({ design, report }: SessionState, { id, mode }: JourneyChoice): ShownJourney | null {
+  const row = findRow(report?.journeys, id);
+  const isWrite = design.journeys.get(journeyIdOf(id))?.operation === "write";
+  return row === undefined ? null : { row, mode, isWrite };
+}
+
+/** A headline and its first limit change together, so every card shares one result for each headline and diagram. */
+const limitMarksFor = memoize((headline: HeadlineReport, limit: FirstLimit | null) =>
+  memoize((diagram: Design) => limitMarksOf(diagram, headline, limit)),
+);
 
 /** Failure previews and simulations show their results even if metrics are hidden. */
 export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
@@ -63,7 +96,7 @@ function resizedCaption({ node, kind }: CardSources, sizedDesign: Design | null,
 
 /** Returns a selector whose result keeps its identity, and that of its fields, until something visible changes. */
 export function createCardSelector(sources: CardSources): (state: SessionState) => CardAppearance {
-  const { node, kind, hasMetrics, live, isLiveBottleneck, impact, isUnaffected = false } = sources;
+  const { node, kind, hasMetrics, live, impact, isUnaffected = false, journey } = sources;
   const { id } = node;
   if (isSketched(sources)) {
     let sketch = sketchAppearance(node, kind);
@@ -75,13 +108,15 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
   }
   let card: CardAppearance | null = null;
   let lastInputs: readonly unknown[] = [];
-  return ({ design, load, headline, nodeMetrics, whatIfEffects, redaction, sizedDesign }) => {
+  return (state) => {
+    const { design, load, headline, nodeMetrics, whatIfEffects, redaction, sizedDesign } = state;
     const visibleReport = hasMetrics ? headline : null;
     const facts = designFactsOf(design, catalog, id);
     const metrics = hasMetrics ? nodeMetrics.get(id) : undefined;
     const reportFacts = visibleReport === null ? undefined : reportFactsOf(visibleReport, id);
-    const isAnalyzedBottleneck = !isUnaffected && visibleReport !== null && bottleneckOf(visibleReport) === id;
-    const isBottleneck = live === undefined ? isAnalyzedBottleneck : isLiveBottleneck;
+    const marks = visibleReport && !isUnaffected ? limitMarksFor(visibleReport, state.firstLimit)(state.diagram) : null;
+    const limit = marks?.get(id);
+    const shownJourney = journey && hasMetrics ? shownJourneyOf(state, journey) : null;
     const caption =
       hasMetrics && live === undefined
         ? (whatIfCaption(sizedFor(design, load), catalog, whatIfEffects, id, redaction !== null) ??
@@ -91,27 +126,28 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     // A simulation or a failure shows another state than the one whose staleness was computed.
     const isAnalyzedState = live === undefined && impact === undefined;
     const data = dataLineOf(design, catalog, id, isAnalyzedState ? visibleReport?.data.entities : undefined);
-    const inputs = [data, blockerName, facts, metrics, reportFacts, isBottleneck, caption];
+    const inputs = [data, blockerName, facts, metrics, reportFacts, limit, caption, shownJourney?.row];
     if (card !== null && inputs.every((input, index) => input === lastInputs[index])) return card;
     lastInputs = inputs;
-    let next = cardAppearance(node, kind, { facts, metrics, reportFacts, isBottleneck, blockerName });
+    let next = cardAppearance(node, kind, { facts, metrics, reportFacts, limit, blockerName });
     // A provider's capacity is then only a placeholder, so a percentage of it means nothing.
     if (caption === noLimitCaption && kind.role === "external") next = { ...next, status: null, bar: null };
     if (data !== "") next = { ...next, data };
-    if (caption !== null) next = withCaption(next, caption);
+    if (caption !== null) next = withCaption({ ...next, count: "" }, caption);
     if (impact !== undefined) next = blastRadiusAppearance(next, impact);
     else if (live !== undefined) next = liveAppearance(next, live, facts.rateNoun, reportFacts?.shards);
+    else if (shownJourney !== null) next = journeyCard(next, shownJourney, [id]);
     card = shareStructure(card, next);
     return card;
   };
 }
 
 export function useCard(sources: CardSources): CardAppearance {
-  const { node, kind, hasMetrics, live, isLiveBottleneck, impact, isUnaffected = false } = sources;
+  const { node, kind, hasMetrics, live, impact, isUnaffected = false, journey = null } = sources;
   return useSession(
     useMemo(
-      () => createCardSelector({ node, kind, hasMetrics, live, isLiveBottleneck, impact, isUnaffected }),
-      [node, kind, hasMetrics, live, isLiveBottleneck, impact, isUnaffected],
+      () => createCardSelector({ node, kind, hasMetrics, live, impact, isUnaffected, journey }),
+      [node, kind, hasMetrics, live, impact, isUnaffected, journey],
     ),
   );
 }

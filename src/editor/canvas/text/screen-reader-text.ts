@@ -1,5 +1,6 @@
 import { catalog, kindTitle } from "#library/catalog.ts";
 import { type CardAppearance, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
+import { describeStatus } from "#src/analysis/appearance/card-status.ts";
 import { describeType } from "#src/analysis/appearance/node-appearance.ts";
 import { defaultEdgeMode } from "#src/analysis/compile/resolve/resolve-edges.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
@@ -16,7 +17,7 @@ import { edgeReport } from "../report-by-id.ts";
 
 /**
  * Describes a node for screen readers, such as "Redirect API, service, 4 instances, utilization 54%, 34,700 per second,
- * bottleneck, high risk".
+ * first limit, at 1.8× this load, high risk".
  */
 export function describeNodeForScreenReader(
   card: CardAppearance,
@@ -33,25 +34,18 @@ export function describeNodeForScreenReader(
       card.zones ?? "",
       card.data && `holds ${card.data}`,
       utilization,
-      card.mark === undefined ? stateLabels[card.state] : `${card.mark.role}: ${card.mark.text}`,
       throughput === null ? "" : `${throughput.value} ${throughput.label.replace(/^\w+\/s\b/, "per second")}`,
       status === null || utilization !== ""
         ? ""
         : formatCardMetric({ ...status, label: status.fullLabel ?? status.label }),
       status?.isHot ? "hot shard" : "",
-      card.isBottleneck ? "bottleneck" : "",
+      card.isIdle ? "no traffic" : "",
+      ...describeStatus(card),
       ...riskPhrases(severity),
     ],
     ", ",
   );
 }
-
-const stateLabels: Readonly<Record<CardAppearance["state"], string>> = {
-  ok: "",
-  near: "above the utilization target",
-  over: "overloaded",
-  down: "down",
-};
 
 export function describeContainerForScreenReader(
   node: DesignNode,

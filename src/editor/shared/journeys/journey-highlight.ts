@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/analysis/compile/trace-routing.ts";
-import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import { type JourneySteps, journeySteps, type StepMode } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
@@ -15,12 +15,14 @@ import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineNullableSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { followSelectedRow } from "./follow-selected-row.ts";
 import { selectedRowOf } from "./selected-row.ts";
+import { stepModeSlice } from "./step-mode.ts";
 import { tracePreviewSlice, traceSlice } from "./trace-state.ts";
 
 export interface JourneyHighlight {
   /** ID of a journey or of one of its rows. */
   readonly journeyId: string;
   readonly isWrite: boolean;
+  readonly mode: StepMode;
   /** Null until the journey is analyzed. */
   readonly path: JourneySteps | null;
 }
@@ -40,7 +42,8 @@ export function syncJourneyHighlight(session: Session): () => void {
   const ui = uiStore(session);
   const update = (): void => {
     const [before, after] = [ui.get(journeyHighlightSlice), highlightOf(session)];
-    if (before?.journeyId !== after?.journeyId || before?.path !== after?.path) ui.set(journeyHighlightSlice, after);
+    const isSame = before?.journeyId === after?.journeyId && before?.path === after?.path;
+    if (!isSame || before?.mode !== after?.mode) ui.set(journeyHighlightSlice, after);
   };
   update();
   const selection = [selectedJourneySlice, selectedServiceRowSlice, slideJourneySlice, traceSlice, tracePreviewSlice];
@@ -50,7 +53,7 @@ export function syncJourneyHighlight(session: Session): () => void {
       followSelectedRow(session, before.design);
       update();
     }),
-    ...[...selection, ...overlays].map((slice) => ui.subscribe<unknown>(slice, update)),
+    ...[...selection, ...overlays, stepModeSlice].map((slice) => ui.subscribe<unknown>(slice, update)),
   ];
   return () => callAll(stops);
 }
@@ -76,13 +79,14 @@ function highlightOf(session: Session): JourneyHighlight | null {
   const journey = state.design.journeys.get(journeyIdOf(journeyId ?? ""));
   if (journeyId === null || journey === undefined) return null;
   const isWrite = journey.operation === "write";
-  if (ui.get(traceSlice) !== null) return { journeyId, isWrite, path: ui.get(tracePreviewSlice) };
+  const mode = ui.get(stepModeSlice);
+  if (ui.get(traceSlice) !== null) return { journeyId, isWrite, mode, path: ui.get(tracePreviewSlice) };
   if (!canHighlightJourney(state)) return null;
   // These views show a different state of the design, which the steps' latencies would contradict.
   if (ui.get(playbackSlice).run !== null || ui.get(blastRadiusSlice) !== null || ui.get(comparisonSlice) !== null)
     return null;
   const flow = findRow(routingOf(state, journeyId)?.journeys, journeyId)?.flow;
-  return { journeyId, isWrite, path: flow === undefined ? null : journeySteps(flow) };
+  return { journeyId, isWrite, mode, path: flow === undefined ? null : journeySteps(flow) };
 }
 
 /** Returns whether the highlighted journey uses a component, or null if no journey is highlighted. */

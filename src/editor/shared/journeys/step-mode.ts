@@ -1,9 +1,7 @@
+import type { StepMode } from "#src/analysis/metrics/steps/journey-steps.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { selectJourney } from "./journey-actions.ts";
-
-/** The requests whose latency a journey's steps add up to. */
-export type StepMode = "average" | "slowest";
 
 export const stepModeSlice = defineSlice<StepMode>(() => "average");
 

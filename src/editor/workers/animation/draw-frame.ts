@@ -20,7 +20,6 @@ const blankCard: CardAppearance = {
   machineCount: 1,
   subtitle: "",
   state: "ok",
-  isBottleneck: false,
   ...noMetrics,
 };
 
