@@ -1,6 +1,7 @@
 import type { ComponentProps } from "react";
 import { AnalysisPane } from "#src/editor/analysis-pane/analysis-pane.tsx";
 import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
+import { VerdictBar } from "#src/editor/analysis-pane/overview/verdict-bar.tsx";
 import type { PaneSlots } from "#src/editor/analysis-pane/pane-slots.ts";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { LoadSliderBar } from "#src/editor/load-slider/load-slider-bar.tsx";
@@ -37,6 +38,7 @@ export const editorSlots = {
   palette: <ComponentPalette />,
   text: <LazyTextPane />,
   tools: <DrawingTools />,
+  verdict: <VerdictBar />,
   touchBar: (
     <>
       <MobileTabBar />

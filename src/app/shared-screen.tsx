@@ -38,7 +38,7 @@ const fitButton = (
   </div>
 );
 
-/** On a phone or tablet, the analysis pane starts closed, so its four tiles go next to the diagram. */
+/** On a phone, the analysis pane starts closed, so its four tiles go next to the diagram. */
 const touchSlots: EditorSlots = {
   ...slots,
   bar: null,

@@ -54,7 +54,7 @@ for (const design of designsFrom(2)) {
     test.use({ hasTouch: true, isMobile: true, viewport: { width: 820, height: 1180 } });
     test(`draws ${design.name} by touch`, async ({ page }) => {
       await openEmptyDesign(page);
-      await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
+      await page.getByRole("toolbar", { name: "Common components" }).getByRole("button", { name: "Client" }).tap();
       await drawWithPointer(page, design, (target) => target.tap());
       await expectCompleteDiagram(page, design);
     });

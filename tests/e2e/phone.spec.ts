@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
 import { boxOf, componentNodes, settledBoxOf } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
-import { componentNode } from "./support/editor.ts";
+import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { createTouchInput } from "./support/touch.ts";
 
@@ -12,9 +12,17 @@ const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.js
 
 test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true, isMobile: true });
 
+const verdict = (page: Page) => page.getByRole("region", { name: "Verdict" }).getByRole("button");
+
+async function expectVerdict(page: Page): Promise<void> {
+  await expect(verdict(page)).toHaveText(/^(Handles|Meets|Misses) /, { timeout: 30_000 });
+  await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+}
+
 async function checkShareLink(page: Page, width: number, height: number) {
   await page.setViewportSize({ width, height });
   await page.goto(`/#/shared/d1.${deflateRawSync(food).toString("base64url")}`);
+  await expectVerdict(page);
   const tiles = page.getByRole("region", { name: "Summary" }).getByRole("button");
   await expect(tiles).toHaveText([/\d req\/s/, /p99 latency \d/, /\d%/, /\$\d/], { timeout: 30_000 });
   for (const tile of await tiles.all()) await expect(tile).toBeInViewport({ ratio: 1 });
@@ -53,8 +61,20 @@ async function checkShareLink(page: Page, width: number, height: number) {
   await expect(page.getByText(/^The peak request rate/)).toBeVisible();
 }
 
-test("a share link on a phone shows four tiles and a legible diagram", ({ page }) => checkShareLink(page, 390, 844));
+test("a share link on a phone shows the verdict, four tiles, and a legible diagram", ({ page }) =>
+  checkShareLink(page, 390, 844));
 
 test("a share link works on a small phone", ({ page }) => checkShareLink(page, 360, 640));
 
 test("a share link works in landscape", ({ page }) => checkShareLink(page, 844, 390));
+
+test("a design on a phone leads with its verdict, and docks its tools", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openTemplate(page);
+  await expectVerdict(page);
+  await verdict(page).tap();
+  await expect(page.getByRole("tab", { name: "Overview", selected: true })).toBeInViewport();
+  await page.getByRole("button", { name: "Close analysis pane" }).tap();
+  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" }).tap();
+  await expect(componentNode(page, "Service")).toBeVisible();
+});

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
+import { boxOf, componentNodes, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { createTouchInput } from "./support/touch.ts";
@@ -12,16 +12,27 @@ test.use({
   viewport: { width: 820, height: 1180 },
 });
 
-const nextButton = (page: Page, title: string) =>
-  page.getByRole("toolbar", { name: /^Actions for/ }).getByRole("button", { name: `Add ${title} next` });
+const paletteButton = (page: Page, name: string) =>
+  page.getByRole("toolbar", { name: "Common components" }).getByRole("button", { name });
+
+async function addNext(page: Page, title: string): Promise<void> {
+  await page
+    .getByRole("toolbar", { name: /^Actions for/ })
+    .getByRole("button", { name: "Add next", exact: true })
+    .tap();
+  await page.getByRole("option", { name: title, exact: true }).tap();
+  // A new component starts with its name in edit mode, which hides the toolbar.
+  await componentNode(page, title).locator("svg").first().tap();
+}
 
 test("taps and swipes add components on a tablet", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("the next component is placed below if the diagram already fills the tablet's width", async () => {
-    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
+    await paletteButton(page, "Client").tap();
+    await componentNode(page, "Client").locator("svg").first().tap();
     const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
-    for (const kind of kinds) await nextButton(page, kind).tap();
+    for (const kind of kinds) await addNext(page, kind);
     const [database, replica] = [
       await boxOf(componentNode(page, "Relational database")),
       await boxOf(componentNode(page, "Read replica")),
@@ -30,22 +41,10 @@ test("taps and swipes add components on a tablet", async ({ page }) => {
     expect(replica.y).toBeGreaterThan(database.y + database.height);
   });
 
-  await test.step("a three-tier design takes three taps on a tablet", async () => {
-    await clearDesign(page);
-    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
-    await nextButton(page, "Service").tap();
-    await nextButton(page, "Relational database").tap();
-    await expect(componentNodes(page)).toHaveCount(3);
-    await expect(connections(page)).toHaveCount(2);
-    await expect(componentNode(page, "Client")).toBeVisible();
-    await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
-    await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
-  });
-
   await test.step("a finger scrolls the list of all components, and drags one out sideways", async () => {
     await clearDesign(page);
     await page.setViewportSize({ width: 820, height: 700 });
-    await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();
+    await paletteButton(page, "More").tap();
     const list = page.getByRole("region", { name: "All components" });
     const worker = list.getByRole("button", { name: "Worker", exact: true });
     await worker.scrollIntoViewIfNeeded();
@@ -60,7 +59,7 @@ test("taps and swipes add components on a tablet", async ({ page }) => {
     await swipe(5, -80);
     await expect.poll(async () => (await boxOf(worker)).y).toBeLessThan(before.y - 30);
     await expect(componentNodes(page)).toHaveCount(0);
-    await swipe(350, -30);
+    await swipe(450, -30);
     await expect(componentNode(page, "Worker")).toBeVisible();
     await expect(list).toBeHidden();
   });
@@ -69,28 +68,29 @@ test("taps and swipes add components on a tablet", async ({ page }) => {
 test("a design responds to a drag, a tap, a pinch, and a long press", async ({ page }) => {
   await openTemplate(page);
 
-  await test.step("touch input can drag in a component, show its metrics, and open an analysis tab", async () => {
-    const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
+  await test.step("touch input can drag in a component and open an analysis tab", async () => {
+    const service = paletteButton(page, "Service");
     const from = await boxOf(service);
     // Fixed timestamps make this a fast fling on any machine. The next tap must still register.
     const finger = await createTouchInput(page, { secondsApart: 0.016 });
     const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
+    const end = { x: 420, y: 220 };
     await finger("touchStart", start);
     for (const fraction of [0.2, 0.6, 1])
-      await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
+      await finger("touchMove", {
+        x: start.x + (end.x - start.x) * fraction,
+        y: start.y + (end.y - start.y) * fraction,
+      });
     await finger("touchEnd");
     const dropped = await boxOf(componentNode(page, "Service"));
-    expect(dropped.y).toBeLessThan(130);
-    expect(dropped.y + dropped.height).toBeGreaterThan(130);
+    expect(dropped.y).toBeLessThan(end.y);
+    expect(dropped.y + dropped.height).toBeGreaterThan(end.y);
     await expect(page.getByRole("textbox", { name: "Name of Service" })).toBeFocused();
 
-    await componentNode(page, "Redirect API").tap();
-    const toolbar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
-    await expect(toolbar).toContainText(/Utilization54%/u);
-    await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
+    await page.getByRole("region", { name: "Verdict" }).getByRole("button").tap();
+    await page.getByRole("tab", { name: "Cost" }).tap();
     const cost = page.getByRole("tabpanel", { name: "Cost" });
     await expect(cost.getByText(/\$[\d,]+/).first()).toBeInViewport();
-    await expect(componentNode(page, "Browsers")).toBeInViewport();
     await page.getByRole("button", { name: "Close analysis pane" }).tap();
     await expect(cost).toHaveCount(0);
   });
@@ -145,4 +145,21 @@ test("a design responds to a drag, a tap, a pinch, and a long press", async ({ p
     await page.getByRole("option", { name: /^Lock/ }).tap();
     await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
   });
+});
+
+test("a tablet in landscape has the desktop layout", async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openEmptyDesign(page);
+  await paletteButton(page, "Client").tap();
+  await componentNode(page, "Client").locator("svg").first().tap();
+  await expect(page.getByRole("navigation", { name: "Analysis tabs" })).toHaveCount(0);
+  await expect(page.getByRole("toolbar", { name: "Actions for Client" })).not.toContainText(/Utilization|\$0/);
+  await addNext(page, "Service");
+  await componentNode(page, "Client").locator("svg").first().tap();
+  await page.getByRole("textbox", { name: "Requests per second" }).tap();
+  // A tap fails if anything covers the button.
+  await page.getByRole("button", { name: "1k/s" }).tap();
+  await expect(page.getByRole("complementary", { name: "Analysis" })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("slider", { name: "Load" })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("region", { name: "Verdict" })).toHaveCount(0);
 });

@@ -28,10 +28,11 @@ export const rightPaneBounds: Bounds = { min: 320, max: 720 };
 export const bottomPaneBounds: Bounds = { min: 280, max: 1200 };
 
 /** In a narrower window, the analysis pane overlays the canvas and starts closed. */
-export const sideBySideQuery = "(min-width: 1200px), (min-width: 1000px) and (not (pointer: coarse))";
+export const sideBySideQuery = "(min-width: 1000px)";
 
-/** Matches small touch screens, where the toolbar is at the bottom and the right pane slides up from there. */
-export const smallTouchScreenQuery = "(pointer: coarse) and (max-width: 1199px)";
+/** Matches phones in both orientations, where the toolbar is at the bottom and the right pane slides up from there. */
+export const smallTouchScreenQuery =
+  "(pointer: coarse) and (max-width: 699px), (pointer: coarse) and (max-width: 999px) and (max-height: 499px)";
 
 /** Matches windows whose top bar has a button for each common drawing tool. The main menu has the other tools. */
 export const wideToolbarQuery = "(min-width: 1200px), (min-width: 1100px) and (not (pointer: coarse))";
@@ -44,9 +45,7 @@ function defaultLayout(): PaneLayout {
   return {
     right: window.innerWidth >= wideWindowWidth ? 480 : 404,
     text: 400,
-    // Use the full height on phones. On tablets, keep the canvas visible.
-    low:
-      window.innerWidth < 700 || window.innerHeight < 500 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
+    low: bottomPaneBounds.max,
     isLeftFolded: false,
     isRightFolded: true,
   };

@@ -55,6 +55,8 @@ interface ShellProps {
   readonly bar?: ReactNode;
   /** The bottom bar on small touch screens, with the analysis tabs and the most common components. */
   readonly touchBar: ReactNode;
+  /** The verdict, for touch screens that are too narrow to keep the analysis pane open. */
+  readonly verdict?: ReactNode;
   /** Key metrics beside the canvas. Even if null, they make the shell a viewer for small touch screens. */
   readonly summary?: ReactNode;
   readonly canvas: ReactNode;
@@ -109,6 +111,7 @@ export function Shell(props: ShellProps) {
         controls={props.controls}
       />
       {props.bar}
+      {isTouchScreen && isPaneOverlay ? props.verdict : null}
       <div className={classNames(styles["body"], textStyles["body"])}>
         {props.summary == null ? null : (
           <section className={styles["summary"]} aria-label="Summary">
@@ -138,7 +141,7 @@ export function Shell(props: ShellProps) {
             <div ref={playerSlot} className={styles["loadSlider"]} data-region="dial">
               <Area name="The load slider">{loadSlider}</Area>
             </div>
-            {isTouchScreen ? touchBar : null}
+            {isBottomSheet ? touchBar : null}
           </Dock>
         </main>
         <ResizablePane

@@ -1,21 +1,17 @@
 import { type ReactNode, Suspense, useRef } from "react";
 import { createPortal } from "react-dom";
-import { catalog, kindTitle } from "#library/catalog.ts";
+import { catalog } from "#library/catalog.ts";
 import type { MetricNameOf } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { findById } from "#src/core/util/collections.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
-import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Button } from "#src/editor/widgets/button.tsx";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Toolbar } from "#src/editor/widgets/toolbar.tsx";
-import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
-import { placeConnectedNode } from "../placement/place-node.ts";
-import { chooseNextDirection } from "../placement/placement-area.ts";
 import styles from "./selection-bar.module.css";
 
 const MetricValue = lazyComponent(
@@ -31,9 +27,6 @@ const nodeSummaryMetrics: readonly (readonly [MetricNameOf<"node">, string])[] =
   ["monthlyCost", "Monthly cost"],
 ];
 
-/** Maximum number of suggestions. More don't fit on the narrowest tablet. */
-const maxSuggestions = 2;
-
 /** Swiping up by this many pixels opens the settings sheet. */
 const swipeThreshold = 24;
 
@@ -44,7 +37,7 @@ interface DockedBarProps {
   readonly children: ReactNode;
 }
 
-/** Touch toolbar for the selection, docked above the component palette. Tapping a suggestion adds and connects it. */
+/** Phone toolbar for the selection, docked above the component palette. */
 export function DockedBar({ label, node, children }: DockedBarProps): ReactNode {
   const isReadOnly = useIsReadOnly();
   const slot = document.querySelector("[data-slot=selection]");
@@ -55,14 +48,13 @@ export function DockedBar({ label, node, children }: DockedBarProps): ReactNode 
     <Toolbar aria-label={label} className={styles["docked"]} data-read-only={isReadOnly} onMouseDown={undefined}>
       {isComponent ? <NodeSummary node={node} /> : null}
       {children}
-      {isComponent && !isReadOnly ? <NextNodeSuggestions node={node} /> : null}
     </Toolbar>,
     slot,
   );
 }
 
 function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
-  const nodeMetrics = useSession((state) => findById(state.report?.nodes, node.id));
+  const hasMetrics = useSession(shouldShowMetrics);
   const session = useSessionCommands();
   const openSettings = () => showSettings(session, "nodes", node.id);
   const startY = useRef(0);
@@ -87,39 +79,25 @@ function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
           <small>{catalog.get(node.kind)?.title}</small>
         </span>
       </button>
-      <dl className={styles["metrics"]}>
-        {nodeSummaryMetrics.map(([metric, label]) => (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd>
-              <Suspense fallback="–">
-                <MetricValue metric={metric} row={nodeMetrics} node={node} />
-              </Suspense>
-            </dd>
-          </div>
-        ))}
-      </dl>
+      {hasMetrics ? <NodeMetrics node={node} /> : null}
     </>
   );
 }
 
-function NextNodeSuggestions({ node }: { readonly node: DesignNode }) {
-  const tools = useCanvasTools();
-  const design = useDesign();
-  return likelySuccessorKinds(design, node.id)
-    .slice(0, maxSuggestions)
-    .map((kind) => {
-      const title = kindTitle(kind);
-      return (
-        <Button
-          key={kind}
-          className={styles["suggestion"]}
-          aria-label={`Add ${title} next`}
-          icon={<ComponentTile kind={kind} size={16} variant="soft" />}
-          onClick={() => placeConnectedNode(tools, node.id, { kind }, chooseNextDirection(tools, node.id))}
-        >
-          {title}
-        </Button>
-      );
-    });
+function NodeMetrics({ node }: { readonly node: DesignNode }): ReactNode {
+  const nodeMetrics = useSession((state) => findById(state.report?.nodes, node.id));
+  return (
+    <dl className={styles["metrics"]}>
+      {nodeSummaryMetrics.map(([metric, label]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>
+            <Suspense fallback="–">
+              <MetricValue metric={metric} row={nodeMetrics} node={node} />
+            </Suspense>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
 }
