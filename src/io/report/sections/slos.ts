@@ -28,6 +28,7 @@ type SloContext = Pick<ReportContext, "design" | "report" | "likely">;
 export function sloSection(context: SloContext, withRanges: boolean): Blocks {
   const ranked = rankJourneys({ report: { ...context.report, journeys: rowsAndSloTotals(context.report) } });
   if (ranked.length === 0) return [];
+  if (ranked.every(({ slos }) => slos.length === 0)) return journeysWithoutSlos(context, ranked);
   const { likely } = context;
   const hasRanges = likely && ranked.some(({ slos }) => slos.some((slo) => formatResultRange(slo, likely) !== null));
   return [
@@ -51,6 +52,29 @@ export function sloSection(context: SloContext, withRanges: boolean): Blocks {
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
         : "",
     ),
+  ];
+}
+
+function journeysWithoutSlos({ design, report }: SloContext, ranked: readonly RankedJourney[]): Blocks {
+  return [
+    heading(2, "Journeys", "slos"),
+    ...sizedTable(
+      [
+        ["Journey", 180],
+        ["Traffic", 80, "number"],
+        ["p99 latency", 80, "number"],
+        ["Availability", 80, "number"],
+        ["Status", 96],
+      ],
+      ranked.map(({ journey }) => [
+        journeyLabel(design, journey.id),
+        formatRateOf(journey.offeredPerSecond),
+        replaceLatency(journey, "p99", report)?.toLowerCase() ?? formatLatency(journey.latencyMs.p99),
+        formatJourneyAvailability(report.verdict, journey),
+        isFailing(report.verdict, journey) ? formatOutcome(journey.outcome) : "",
+      ]),
+    ),
+    ...caption(formatLoadCaveat(report)),
   ];
 }
 

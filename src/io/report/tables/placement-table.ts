@@ -151,6 +151,7 @@ function stalenessCell(design: Design, { journeys }: DataReport, group: readonly
     .filter((read) => isTooStale(read, first))
     .map(({ id, consistency }) => `${journeyWithVerb(design, id, "requires", "require")} ${consistency} consistency`);
   const isBroken = needs.length > 0 || (staleness.type === "unbounded" && staleness.cause !== "no-expiry");
+  if (!isBroken && isFromCacheDefaults(design, first)) return { text: NO_VALUE };
   return {
     ...noted(formatStaleness(staleness), joinNonEmpty([isExample ? `For example, ${cause}` : cause, ...needs], ". ")),
     tone: isBroken ? "missed" : "info",
@@ -159,6 +160,18 @@ function stalenessCell(design: Design, { journeys }: DataReport, group: readonly
       metricTitle: stalenessMetrics.ms.title,
     }),
   };
+}
+
+/** The settings that decide how long a cache keeps an old value. */
+const freshnessSettings = ["strategy", "ttlMs"];
+
+/** Whether a cache's staleness follows from neither a setting nor the diagram, but only from its default strategy. */
+function isFromCacheDefaults(design: Design, { node, filledBy, staleness }: Placement): boolean {
+  const { settings = {}, guessed = {} } = design.nodes.get(node) ?? {};
+  const isConfigured = freshnessSettings.some((name) => name in settings && !(name in guessed));
+  if (filledBy.type !== "misses" || isConfigured) return false;
+  if ("delays" in staleness) return staleness.delays.every(({ cause }) => cause === "replication");
+  return staleness.type === "rare" || staleness.type === "current";
 }
 
 /** A single delay would only repeat the row's other cells. */
