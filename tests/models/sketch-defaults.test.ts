@@ -147,8 +147,8 @@ describe("metrics", () => {
     ]);
     const text: DesignText = { ...used, nodes: [...used.nodes, ["photos", "object-storage"]] };
     const { report } = reportOf(text);
-    expect(formatCostExclusions(designOf(text), report)).toMatch(/^Excludes model and photos\b/);
-    expect(headlineTiles(designOf(text), report, null).cost.exclusion).toBe("Excludes 2 components");
+    expect(formatCostExclusions(designOf(text), report)).toMatch(/^Excludes model, photos\b/);
+    expect(headlineTiles(designOf(text), report, null).cost.exclusion).toBe("Plus model and photos");
   });
 
   it("names unpriced components in the cost headline", () => {

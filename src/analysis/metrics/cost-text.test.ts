@@ -4,7 +4,13 @@ import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { costsByResource } from "./cost-text.ts";
+import {
+  costsByElement,
+  costsByResource,
+  formatCostExclusions,
+  mainExclusion,
+  priceExceptionsOf,
+} from "./cost-text.ts";
 import { doubledCostTile } from "./metric-tile.ts";
 
 test("costs by resource add up to the total, including the costs that the user entered", () => {
@@ -63,4 +69,20 @@ test("the cost at twice the load separates the instances that an overload alread
   expect(overloaded.cost.catchUpMonthlyCost).toBeCloseTo(
     Number(sized.cost.monthlyTotal) - Number(overloaded.cost.monthlyTotal),
   );
+});
+
+test.each([
+  ["api", "Plus transfer", "Excludes transfer."],
+  ["api -> postgres", "Plus transfer and storage", "Excludes transfer and storage."],
+  ["api -> postgres, stripe", "Plus Stripe", "Excludes Stripe, transfer, and storage."],
+])("the cost of %s names what it excludes", (text, short, full) => {
+  const { design, report } = analyze(`users 100/s -> ${text}`);
+  expect([mainExclusion(design, report.cost), formatCostExclusions(design, report)]).toEqual([short, full]);
+});
+
+test("only a component with other prices than most names its own", () => {
+  const { design, report } = analyze("users 100/s -> web -> api -> orders (m7g.large)");
+  const exceptionOf = priceExceptionsOf(report.cost);
+  const notes = costsByElement(design, report).map(({ id, lines }) => [id, exceptionOf(lines)]);
+  expect(Object.fromEntries(notes)).toEqual({ web: "", api: "", orders: expect.stringMatching(/^AWS price/) });
 });

@@ -1,20 +1,28 @@
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
-import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { resourceInSentence } from "#src/core/component-api/prices/resources.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { Prices } from "#src/core/design/prices.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { descending, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, groupBy, idsOf, joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { estimateDigits, formatExactMoney, roundedExcess } from "#src/core/util/precision.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
-import { costLineTitle, costOwnerName, formatCostProduct, priceOwnerName } from "./definitions/cost-metrics.ts";
+import {
+  costLineTitle,
+  costOwnerName,
+  formatCostProduct,
+  formatPriceStatus,
+  type PriceBasis,
+  priceBasisOf,
+  priceOwnerName,
+} from "./definitions/cost-metrics.ts";
 
 interface PlannedCost {
   readonly monthlyCost: number | null;
@@ -120,32 +128,45 @@ export function formatCostExclusions(design: Design, report: HeadlineReport): st
   return [...(excluded === null ? [] : [`Excludes ${excluded}.`]), ...(report.cost.warnings ?? [])].join(" ");
 }
 
-/** Returns the IDs of the components with a missing cost, by whether they add anything to the total. */
-export function excludedComponents({ lines }: CostReport): Record<"unpriced" | "incomplete", readonly string[]> {
+/** Returns the IDs of the components with a missing cost that add nothing to the total. */
+export function excludedComponents({ lines }: CostReport): { readonly unpriced: readonly string[] } {
   const own = lines.filter(({ of }) => of === "node");
   const priced = new Set(idsOf(own.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0)));
   const ids = unique(idsOf(own.filter(({ monthlyCost }) => monthlyCost === null)));
-  return { unpriced: ids.filter((id) => !priced.has(id)), incomplete: ids.filter((id) => priced.has(id)) };
+  return { unpriced: ids.filter((id) => !priced.has(id)) };
 }
 
-/** Names the main thing that the total leaves out, in few enough words for a tile. */
+/** Names what the total leaves out, in few enough words for a tile: "Plus transfer and storage". */
 export function mainExclusion(design: Design, cost: CostReport): string | null {
-  const [first, ...others] = excludedComponents(cost).unpriced;
-  if (first !== undefined) return others.length === 0 ? nodeName(design, first) : `${others.length + 1} components`;
-  const missing = cost.lines.filter(({ monthlyCost }) => monthlyCost === null);
-  if (missing.length === 0) return null;
-  return missing.every(({ of }) => of === "edge") ? "some transfer" : "some usage";
+  const { unpriced } = excludedComponents(cost);
+  if (unpriced.length > maxTileItems) return `Plus ${unpriced.length} components`;
+  const items = unpriced.length > 0 ? nodeNames(design, unpriced) : excludedUsage(cost).slice(0, maxTileItems);
+  return items.length === 0 ? null : `Plus ${joinWithAnd(items)}`;
 }
 
-/** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
-function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
-  const { unpriced, incomplete } = excludedComponents(cost);
-  const omitsTransfer = cost.lines.some(({ of, monthlyCost }) => of === "edge" && monthlyCost === null);
-  const items = [
-    ...(unpriced.length === 0 ? [] : [formatNameList(nodeNames(design, unpriced))]),
-    ...(incomplete.length > 0 || omitsTransfer ? ["some usage charges"] : []),
-  ];
-  return items.length === 0 ? null : items.join(", as well as ");
+const maxTileItems = 2;
+
+/** Lists the unpriced components and the types of unknown usage: "Stripe, transfer, and storage". */
+export function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
+  const names = nodeNames(design, excludedComponents(cost).unpriced);
+  const components = names.length > 4 ? [`${names.length} components`] : names;
+  const items = [...components, ...excludedUsage(cost)];
+  return items.length === 0 ? null : joinWithAnd(items);
+}
+
+/** The broad types of usage, by the endings of their resources' IDs. Any other resource is named by its own title. */
+const usageTypes = { transfer: /-traffic$|^(load-balancer|nat)-data$/, storage: /-(storage|objects)$/ };
+
+/** Returns the types of usage that are missing from the costs of connections and of otherwise priced components. */
+function excludedUsage(cost: CostReport): readonly string[] {
+  const { unpriced } = excludedComponents(cost);
+  const missing = cost.lines.filter(
+    ({ of, id, monthlyCost }) => monthlyCost === null && (of === "edge" || !unpriced.includes(id)),
+  );
+  const ids = unique(missing.flatMap(({ resource }) => resource ?? []));
+  const types = Object.entries(usageTypes).filter(([, pattern]) => ids.some((id) => pattern.test(id)));
+  const others = ids.filter((id) => types.every(([, pattern]) => !pattern.test(id)));
+  return [...types.map(([type]) => type), ...others.map(resourceInSentence)];
 }
 
 /** Returns the displayed monthly cost minus the budget, or null if either is missing. */
@@ -171,13 +192,38 @@ export function describePrices({ list, discount }: Prices = {}): string {
   return `${list === undefined ? vendorPricesTitle : priceLists[list].title}${discount ? `, ${formatPercent(discount)} discount` : ""}`;
 }
 
-/** Names the price lists that the bill uses: "AWS and big-cloud on-demand prices". */
-export function formatPriceLists({ lines, priceList }: CostReport): string {
+const keyOf = ({ whose, estimate }: PriceBasis): string => `${whose} ${estimate}`;
+
+/** Returns the basis of the prices that most components have. */
+function commonPriceBasis({ lines }: CostReport): PriceBasis {
+  const billed = lines.filter(({ monthlyCost }) => monthlyCost);
+  const elements = [...groupBy(billed, ({ of, id }) => `${of} ${ownerId(id)}`).values()];
+  const alike = [...groupBy(elements, (each) => keyOf(priceBasisOf(each))).values()];
+  return priceBasisOf(maxBy(alike, ({ length }) => length)?.flat() ?? []);
+}
+
+/** Returns a function that says how some lines' prices differ from `formatPriceLists`, or returns an empty string. */
+export function priceExceptionsOf(cost: CostReport): (lines: readonly CostLine[]) => string {
+  const common = commonPriceBasis(cost);
+  return (lines) => {
+    const basis = priceBasisOf(lines);
+    if (basis.whose === common.whose && basis.estimate !== null)
+      return basis.estimate === common.estimate ? "" : basis.estimate;
+    // The list of prices doesn't mention those that the user set.
+    return keyOf(basis) === keyOf(common) && !basis.isCustom ? "" : formatPriceStatus(lines);
+  };
+}
+
+/** Names the price lists that the bill uses, and how reliable most prices are: "AWS on-demand prices, 2024-07". */
+export function formatPriceLists(cost: CostReport): string {
+  const { lines, priceList } = cost;
+  const { estimate, date } = commonPriceBasis(cost);
   const billed = lines.filter(
     ({ price, monthlyCost, vendor, priceSource }) => price && monthlyCost && (vendor || !priceSource),
   );
   const names = billed.length === 0 ? [priceList] : unique(billed.map(({ vendor }) => vendor ?? priceList)).toSorted();
-  return `${capitalize(joinWithAnd(names.map(priceOwnerName)))} on-demand prices`;
+  const lists = `${capitalize(joinWithAnd(names.map(priceOwnerName)))} on-demand prices`;
+  return joinNonEmpty([lists, estimate ?? date], ", ");
 }
 
 /** Describes the price list and the load that the monthly cost assumes. */

@@ -258,8 +258,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
 function costTile(design: Design, report: HeadlineReport): MetricTile {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
-  const exclusions = mainExclusion(design, report.cost);
-  const caveat = formatSubstitutes(report.cost) ?? (exclusions && `Excludes ${exclusions}`);
+  const caveat = formatSubstitutes(report.cost) ?? mainExclusion(design, report.cost);
   const tile = {
     label: labels.cost,
     value: formatMoney(monthlyTotal, report.cost),

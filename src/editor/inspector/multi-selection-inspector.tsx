@@ -80,7 +80,7 @@ function summarizeTotals(report: AnalysisReport | null, ids: ReadonlySet<string>
   const costs = rows.flatMap(({ monthlyCost }) => monthlyCost ?? []);
   return [
     loads.length === 0 ? "" : `Max utilization ${formatUtilization(Math.max(...loads))}.`,
-    costs.length === 0 ? "" : `The components cost ${formatMoney(sum(costs))}/month.`,
+    costs.length === 0 ? "" : `The components cost ${formatMoney(sum(costs), report?.cost)}/month.`,
   ].join(" ");
 }
 

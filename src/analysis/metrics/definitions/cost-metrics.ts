@@ -10,7 +10,7 @@ import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { exact } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostFactor, CostLine } from "#src/core/results/cost-report.ts";
-import { descending, keyBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, joinNonEmpty, keyBy, sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatCount,
@@ -167,19 +167,34 @@ export function priceOwnerName(list: PriceListName | Seller): string {
   return list === "neutral" ? "big-cloud" : priceLists[list].title;
 }
 
-/** Says whose prices some lines have, and how reliable they are: "AWS price, 2024-07" has the oldest date. */
+/** Whose prices some lines have, and how reliable they are. */
+export interface PriceBasis {
+  /** Examples: "AWS price", or "your price" if `isCustom` is true. */
+  readonly whose: string;
+  readonly isCustom: boolean;
+  readonly estimate: "estimated" | "partly estimated" | null;
+  /** The year and month of the oldest sourced price. */
+  readonly date: string | null;
+}
+
+/** Example: "AWS price, 2024-07". */
 export function formatPriceStatus(lines: readonly CostLine[]): string {
+  const { whose, estimate, date } = priceBasisOf(lines);
+  return joinNonEmpty([whose, estimate ?? date], ", ");
+}
+
+export function priceBasisOf(lines: readonly CostLine[]): PriceBasis {
   const citations = lines.flatMap(({ citation, monthlyCost }) => (monthlyCost && citation) || []);
   const cited = citations.filter(({ status }) => status !== "custom");
-  if (cited.length === 0) return "your price";
+  if (cited.length === 0) return { whose: "your price", isCustom: true, estimate: null, date: null };
   const owners = unique(cited.map(({ list }) => (list === undefined ? "vendor" : priceOwnerName(list))));
   const replaced = unique(lines.flatMap(({ substituteFor, monthlyCost }) => (monthlyCost && substituteFor) || []));
   const substitution = replaced.length === 0 ? "" : ` for ${joinWithAnd(replaced)}`;
   const whose = `${joinWithAnd(owners)} ${owners.length === 1 ? "price" : "prices"}${substitution}`;
   const estimates = cited.filter(({ status }) => status === "estimate").length;
-  if (estimates > 0) return `${whose}, ${estimates < citations.length ? "partly estimated" : "estimated"}`;
-  const [oldest] = cited.flatMap(({ date }) => date ?? []).sort();
-  return `${whose}, ${oldest}`;
+  const estimate = estimates < citations.length ? "partly estimated" : "estimated";
+  const [date = null] = cited.flatMap((citation) => citation.date ?? []).sort();
+  return { whose, isCustom: false, estimate: estimates === 0 ? null : estimate, date };
 }
 
 /** Formats the left side of a line's arithmetic. */

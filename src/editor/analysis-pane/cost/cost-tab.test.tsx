@@ -17,9 +17,11 @@ test("a small sketch names its machines, and a commitment discount shows in the 
   await click("button", /explain monthly cost of API$/, costs);
   const item = await screen.findByText("API: instances, 2 × t3.micro × $0.0104/h × 730 h × (1 − 25%)");
   expect(item.closest("tr")).toHaveTextContent("$11.40");
-  expect(await find("row", /^API /, costs)).toHaveTextContent(/AWS price, 20\d\d-\d\d/);
+  expect(await find("row", /^API /, costs)).not.toHaveTextContent("price");
+  expect(screen.getAllByText(/^AWS on-demand prices, 20\d\d-\d\d$/)).toHaveLength(1);
   expect(costs).not.toHaveTextContent("730 h");
-  await expectText(await find("list", "Total cost"), /Excludes some usage.*Assumes t3.micro/);
+  await expectText(await find("list", "Total cost"), "Assumes t3.micro");
+  expect(screen.getAllByText(/^Plus .*storage/)).toHaveLength(1);
 });
 
 test("the total is compared with a budget, and a custom price changes it", async () => {

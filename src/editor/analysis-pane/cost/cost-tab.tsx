@@ -1,12 +1,8 @@
-import {
-  describeMissingCosts,
-  formatCostExclusions,
-  formatPriceLists,
-  overBudget,
-} from "#src/analysis/metrics/cost-text.ts";
+import { describeMissingCosts, excludedCosts, formatPriceLists, overBudget } from "#src/analysis/metrics/cost-text.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { doubledCostTile } from "#src/analysis/metrics/metric-tile.ts";
 import { withLikelyRanges } from "#src/analysis/metrics/text/likely-text.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { formatExactMoney } from "#src/core/util/precision.ts";
 import type { ReportViewProps } from "#src/editor/analysis-pane/journey-choice.tsx";
@@ -39,18 +35,12 @@ export function CostTab() {
       </EmptyState>
     );
   }
-  const missing = describeMissingCosts(design, report);
   return (
     <TabBody>
       <Total design={design} report={report} />
       <PaneSection id="component-cost" aside={`Per month, at ${formatMultiple(report.load)} peak load`}>
         <BlockView blocks={componentCostTable({ design, report }, { isItemized: false })} maxRows={8} />
         <PaneNote>Click a cost to see its formula and sources.</PaneNote>
-        {missing.length === 0 ? null : (
-          <PaneDetails summary="Excluded from the total">
-            <BlockView blocks={list(missing)} />
-          </PaneDetails>
-        )}
       </PaneSection>
       {report.journeys.length === 0 ? null : (
         <PaneSection id="journey-cost" aside="Per month and per 1M requests" isCollapsible>
@@ -70,27 +60,31 @@ export function CostTab() {
 function Total({ design, report }: ReportViewProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const { warnings = [], notes = [], ...cost } = report.cost;
-  const { monthlyByUse } = cost;
+  const { warnings = [], notes = [], monthlyByUse } = report.cost;
   const likely = useLikelyRanges();
   const over = overBudget(report);
+  const { cost } = withLikelyRanges(headlineTiles(design, report, null), design, report, likely);
+  const excluded = excludedCosts(design, report);
   return (
     <div className={styles["total"]}>
       <TileGrid aria-label="Total cost">
-        <Tile tile={withLikelyRanges(headlineTiles(design, report, null), design, report, likely).cost} page="prices" />
+        {/* The lines below the tiles have the exclusions and substitute prices in full. */}
+        <Tile tile={omit(cost, "exclusion")} page="prices" />
         <Tile tile={doubledCostTile(design, report)} page="prices" />
       </TileGrid>
-      <PaneNote>
-        {monthlyByUse === 0 ? null : (
-          <>
-            <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
-              {formatMoney(monthlyByUse, report.cost)}
-            </MetricLink>{" "}
-            of the total is billed per use, such as requests and data transfer.{" "}
-          </>
-        )}
-        {isolateRtl(formatCostExclusions(design, { ...report, cost }))}
-      </PaneNote>
+      {excluded === null ? null : (
+        <PaneDetails summary={`Plus ${excluded}`}>
+          <BlockView blocks={list(describeMissingCosts(design, report))} />
+        </PaneDetails>
+      )}
+      {monthlyByUse === 0 ? null : (
+        <PaneNote>
+          <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
+            {formatMoney(monthlyByUse, report.cost)}
+          </MetricLink>{" "}
+          of the total is billed per use, such as requests and data transfer.
+        </PaneNote>
+      )}
       {[...warnings, ...notes].map((warning) => (
         <PaneNote key={warning}>{isolateRtl(warning)}</PaneNote>
       ))}

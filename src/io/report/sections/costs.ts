@@ -8,8 +8,9 @@ import {
   formatBudgetStatus,
   formatCombinedProduct,
   formatCostExclusions,
+  priceExceptionsOf,
 } from "#src/analysis/metrics/cost-text.ts";
-import { formatCostProduct, formatPriceStatus } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import { formatCostProduct } from "#src/analysis/metrics/definitions/cost-metrics.ts";
 import { doubledCostTile } from "#src/analysis/metrics/metric-tile.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
@@ -28,12 +29,14 @@ const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(
  * the cost.
  */
 function costGroups({ design, report }: Pick<ReportContext, "design" | "report">) {
+  const priceException = priceExceptionsOf(report.cost);
   const rows = costsByElement(design, report).map(({ id, name, monthlyCost, lines }) => {
     const mostly = costsByResource({ cost: { lines } }).find(
       (each) => each.resource !== null && each.monthlyCost > monthlyCost / 2,
     );
     const product = mostly && (formatCombinedProduct(mostly.lines) ?? mostly.lines.map(formatCostProduct).join(" + "));
-    const driver = mostly ? `${inSentence(mostly.title)}: ${product} (${formatPriceStatus(mostly.lines)})` : "";
+    const exception = priceException(lines);
+    const driver = mostly ? `${inSentence(mostly.title)}: ${product}${exception && ` (${exception})`}` : "";
     return { id, name, kind: design.nodes.get(id)?.kind, monthlyCost, driver };
   });
   return groupIdenticalNodes(rows)

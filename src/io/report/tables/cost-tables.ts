@@ -1,9 +1,13 @@
-import { costsByElement, costsByResource, formatCombinedProduct } from "#src/analysis/metrics/cost-text.ts";
+import {
+  costsByElement,
+  costsByResource,
+  formatCombinedProduct,
+  priceExceptionsOf,
+} from "#src/analysis/metrics/cost-text.ts";
 import {
   costLineTitle,
   costOwnerName,
   formatCostLine,
-  formatPriceStatus,
   journeyCostMetrics,
   priceAssumptions,
 } from "#src/analysis/metrics/definitions/cost-metrics.ts";
@@ -45,6 +49,7 @@ export function costColumnsOf(
 
 /** Lists components and connections with the arithmetic of each billed item. Identical components share a row. */
 export function componentCostTable({ design, report }: Context, { isItemized = true } = {}): Blocks {
+  const priceException = priceExceptionsOf(report.cost);
   const elements = costsByElement(design, report).map(({ lines, ...element }) => ({
     ...element,
     note: isItemized
@@ -54,7 +59,7 @@ export function componentCostTable({ design, report }: Context, { isItemized = t
             (line) => `${costLineTitle(line)}${line.id === element.id ? "" : " for replicas"}: ${formatCostLine(line)}`,
           )
           .join(";\n")
-      : capitalize(formatPriceStatus(lines)),
+      : capitalize(priceException(lines)),
     family: familyName(element.name),
   }));
   const costColumns = costColumnsOf(report.cost, elements);
