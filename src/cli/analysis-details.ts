@@ -2,16 +2,14 @@ import type { LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { analyzeGuesses, formatGuesses } from "#src/analysis/assumptions/report-guesses.ts";
 import { comparisonTable } from "#src/analysis/calibration/format-comparison.ts";
 import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/analysis/metrics/cost-text.ts";
 import { costLineTitle, costOwnerName, formatCostLine } from "#src/analysis/metrics/definitions/cost-metrics.ts";
 import { formatInstancesNeeded, nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
-import { formatThroughput } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
 import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { formatLoadCaveat } from "#src/analysis/metrics/text/availability-text.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
-import { describeLimitWithoutScaling, formatLoadLimit, formatSlo } from "#src/analysis/metrics/text/format-verdict.ts";
+import { formatLoadLimit, formatSlo } from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatLeadText, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatLikelyLines, formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
@@ -34,6 +32,7 @@ import { capitalize, formatCount, inSentence, NO_VALUE } from "#src/core/util/fo
 import { type Blocks, table, titled } from "#src/io/report/document.ts";
 import { dataTable, metricCells } from "#src/io/report/tables/data-table.ts";
 import { journeyColumns, peakBacklogColumns } from "#src/io/report/tables/latency-tables.ts";
+import { limitTable } from "#src/io/report/tables/limit-table.ts";
 import { overloadTableRows } from "#src/io/report/tables/overload-table.ts";
 import { placementTable } from "#src/io/report/tables/placement-table.ts";
 import { shardTable } from "#src/io/report/tables/shard-table.ts";
@@ -104,15 +103,8 @@ export function formatDetails(
   ];
   if (fixes.length > 0) lines.push(fixesTitle(found), ...fixes.map((fix) => `  ${fix}`), "");
   if (!report.isUnsolved && report.verdict.coverage.reached > 0) lines.push(formatLoadLimit(design, report));
-  const withoutScaling = describeLimitWithoutScaling(design, report);
-  if (withoutScaling !== "") lines.push(withoutScaling);
-  const bottlenecks = bottleneckRows(design, report, 3, { isInSentence: true })
-    .filter((row) => row.saturatesAtPerSecond !== null)
-    .map(({ name, members, saturatesAtPerSecond }, index) => {
-      const verb = members.length === 1 ? " saturates" : " saturate";
-      return `${name}${index === 0 ? verb : ""} at ${formatThroughput(report, saturatesAtPerSecond)}`;
-    });
-  if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
+  const limits = writeText(limitTable({ design, report }, 3));
+  if (limits.length > 0) lines.push("", ...limits, "");
   const budget = formatBudgetStatus(design, report);
   lines.push(
     `${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`,

@@ -3,13 +3,13 @@ import { offeredFixes, withOfferedFixes } from "#src/analysis/advice/offered-fix
 import { analyzeGuesses, formatGuesses } from "#src/analysis/assumptions/report-guesses.ts";
 import { formatTrafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
 import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
-import { firstToSaturate } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { formatDefaultSource } from "#src/analysis/metrics/definitions/assumptions.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatMetric } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { equallyLoaded, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import { bottleneckOf, maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { firstToSaturate } from "#src/analysis/metrics/limit-rows.ts";
 import { summarizeCompletion } from "#src/analysis/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/analysis/metrics/simulation/simulate-design.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";

@@ -47,9 +47,9 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
     // The latency SLO is missed just before saturation.
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*83% headroom at peak/);
-    const bars = await openSection(page, "Bottlenecks");
-    await expect(bars.getByRole("row").nth(1)).toContainText(/^Redirect API.*54%.*70,000\sreq\/s/u);
-    await expect(bars).toContainText("limited by the latency SLO of Follow a link");
+    const bars = await openSection(page, "Limits");
+    await expect(bars.getByRole("row").nth(1)).toContainText(/^Latency SLO.*Follow a link.*First limit.*70,000\sreq/u);
+    await expect(bars.getByRole("row").nth(2)).toContainText(/^Redirect API.*70,000\sreq\/s/u);
 
     await openSection(page, "Utilization by component");
     const before = await readRate(page, "Redirect API", "capacity");
@@ -118,7 +118,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   await openTemplate(page);
 
   await test.step("a bottleneck selects its component, and the inspector replaces the tabs", async () => {
-    await (await openSection(page, "Bottlenecks")).getByText("Edge gateway", { exact: true }).click();
+    await (await openSection(page, "Limits")).getByText("Edge gateway", { exact: true }).click();
     await expect(componentNode(page, "Edge gateway")).toHaveClass(/selected/);
     await expect(inspectorPane(page)).toBeVisible();
     await expect(analysisTab(page, "Performance")).toBeHidden();

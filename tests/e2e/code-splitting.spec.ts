@@ -7,7 +7,7 @@ const lazyFeatures = [
   { what: "the editor", words: "The layout is already up to date." },
   { what: "the chart", words: "u-over" },
   { what: "the canvas", words: "react-flow__" },
-  { what: "the report exporter", words: "Total traffic at saturation" },
+  { what: "the report exporter", words: "The needed instances keep utilization" },
   { what: "the import preview", words: "Nothing is saved until you import" },
   { what: "the import pipeline", words: "isn't in a supported format" },
   { what: "the SVG exporter", words: "patternUnits" },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeBottlenecks } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { describeRejections, limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -7,7 +7,9 @@ import { sketchFrom } from "../support/sketches.ts";
 function notesOf(text: string, throttled: string): string {
   const { design, report } = solveWithoutRisks(sketchFrom(text), {}, { pathsOf: [], isBrief: true });
   expect(findById(report.nodes, throttled)?.state).toBe("throttled");
-  return describeBottlenecks(design, report, 5).join(" ");
+  const rows = limitRows(design, report).slice(0, 5);
+  const waits = rows.flatMap(({ name, waitsFor }) => (waitsFor === null ? [] : `${name} waits for ${waitsFor}.`));
+  return [...waits, describeRejections(design, report, rows)].join(" ");
 }
 
 const blockedIndexer = `agents reads 1600/s -> search x6 (elasticsearch)
@@ -21,7 +23,7 @@ test.each([
   ["gate", "users reads 200/s -> gate (api gateway, rateLimitPerSecond: 100) -> api"],
 ])("doesn't attribute a blocked worker's limit to the rejections of %s", (id, other) => {
   const notes = notesOf(`${blockedIndexer}\n${other}`, id);
-  expect(notes).toContain("Indexer saturates by waiting for Search.");
+  expect(notes).toContain("Indexer waits for Search.");
   expect(notes).not.toContain("Utilization excludes");
 });
 

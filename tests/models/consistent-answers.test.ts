@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
 import { answerQuestion } from "#src/analysis/advice/questions/answer-question.ts";
-import { bottleneckRows, describeBottlenecks, formatSaturationPoint } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { overBudget } from "#src/analysis/metrics/cost-text.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { formatLimitLoad, limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { formatSlo } from "#src/analysis/metrics/text/format-verdict.ts";
 import { describeConsequence, likelyOutages, outageLevelOf } from "#src/analysis/what-if/format-what-if.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
@@ -35,7 +35,7 @@ describe("a cost that excludes something", () => {
     expect(report.cost.monthlyTotal).toBeGreaterThan(29_500);
     expect(headlineTiles(design, report, null).cost).toMatchObject({
       value: "$30,000",
-      exclusion: expect.stringMatching(/^Excludes Partner/),
+      exclusion: expect.stringMatching(/^Plus Partner/),
     });
     expect(report.verdict.slos.map((slo) => formatSlo(design, slo)).join()).toContain("$30,000");
     expect(overBudget(report)).toBe(10_000);
@@ -88,15 +88,15 @@ describe("an outage", () => {
 it("bounds an unknown saturation point by the current load", () => {
   const { design, report } = solveText("users writes 1500/s -> rate limiter (rateLimitPerSecond=1000) -> api x3");
   const row = required(
-    bottleneckRows(design, report, 9).find(({ id }) => id === "api"),
+    limitRows(design, report).find(({ id }) => id === "api"),
     "row",
   );
-  expect(formatSaturationPoint(report, row)).toMatch(/^over 1,500\sreq\/s$/);
-  expect(formatSaturationPoint(report, { ...row, utilization: 1.67 })).toMatch(/^under 1,500\sreq\/s$/);
+  expect(formatLimitLoad(report, row.today)).toMatch(/^over 1,500\sreq\/s$/);
+  expect(formatLimitLoad(report, { load: 1, bound: "under now" })).toMatch(/^under 1,500\sreq\/s$/);
 });
 
 it("offers no choice and no max throughput if latency and availability fail at any load", () => {
   const state = solveText("users writes 10/s p99 < 5ms 99.99% availability -> api x3 -> s3");
-  expect(describeBottlenecks(state.design, state.report, 3)[0]).toMatch(/^No load meets/);
+  expect(headlineTiles(state.design, state.report, null).throughput.description).toMatch(/^No load meets/);
   expect(fixesTitle(leadFixes(state))).toBe("Fixes");
 });

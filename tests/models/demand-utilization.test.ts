@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { cardAppearance } from "#src/analysis/appearance/card-appearance.ts";
 import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
@@ -52,13 +52,14 @@ describe("displayed utilization", () => {
   it("keeps the saturation point of a worker whose calls a quota rejects", () => {
     const rowsAt = (rate: number) => {
       const { design, report } = analyzeSketch(`users writes ${rate}/s -> sqs -> worker x300 -> stripe`);
-      return bottleneckRows(design, report, 9);
+      return limitRows(design, report);
     };
-    const limitAt = (rate: number) => Number(rowsAt(rate).find(({ id }) => id === "worker")?.saturatesAtPerSecond);
+    const limitAt = (rate: number) => rate * Number(rowsAt(rate).find(({ id }) => id === "worker")?.today?.load);
     expect(limitAt(50)).toBeGreaterThan(1500);
     expect(limitAt(1500)).toBeCloseTo(limitAt(50), 0);
-    for (const { utilization, saturatesAtPerSecond } of rowsAt(1500).filter(({ id }) => id !== "worker"))
-      if (saturatesAtPerSecond !== null) expect(utilization * saturatesAtPerSecond).toBeCloseTo(1500, 0);
+    for (const { usage, today } of rowsAt(1500).filter(({ id }) => id !== "worker"))
+      if (today?.bound === undefined)
+        expect(Number(usage?.utilization) * Number(today?.load) * 1500).toBeCloseTo(1500, 0);
   });
 
   it("names the bottleneck if the answer leads with another overload, which fails requests", () => {

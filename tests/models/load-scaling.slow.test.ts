@@ -4,9 +4,9 @@ import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { keepLoad } from "#src/analysis/editing/keep-load.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { describeLimitWithoutScaling, formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
@@ -111,7 +111,7 @@ describe("max throughput", () => {
     const [design, report] = [chain(rate), reportOf(chain(rate))];
     expect(maxThroughputOf(report)).toBeCloseTo(21_770, -2);
     expect(bottleneckOf(report)).toBe("database");
-    expect(bottleneckRows(design, report, 3).map(({ id }) => id)).toEqual(["database"]);
+    expect(limitRows(design, report).filter(({ scaled }) => scaled !== "scales")).toMatchObject([{ id: "database" }]);
   });
 
   it("keeps the limit of the current counts in the released fields, and shows it as a detail", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
 import { describeStep } from "#src/analysis/planning/scaling/describe-step.ts";
 import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
@@ -170,7 +170,7 @@ it("plans a higher sending quota for an email provider", () => {
 it("plans the units for 70% utilization, and names the unit that limits the design", () => {
   const text = writes("dynamodb", 100, { writeUnits: 50 });
   const design = designOf(text);
-  expect(bottleneckRows(design, reportOf(text).report, 1)[0]?.name).toBe("it: write units");
+  expect(limitRows(design, reportOf(text).report)[0]?.name).toBe("it: write units");
   const { unitChanges, stuck, before, after } = unwrap(computeInstancePlan(design, catalog));
   expect([unitChanges.map(({ title }) => title), stuck]).toEqual([["Scale it to 150 write units"], []]);
   expectNear(before.maxLoad, 0.5, 1e-3);

@@ -20,7 +20,7 @@ test("a latency curve goes past an overload behind a queue, and names its own li
   const curve = runToEnd(loadCurve(analysis));
   expect(curve.at(-1)?.load).toBeGreaterThan(1);
   const text = markdownOf(loadCurveSection(contextOf(design, { report, curve })));
-  expect(text).toMatch(/without scaling.*\| API is saturated \|/s);
+  expect(text).toMatch(/today's instances.*\| API is saturated \|/s);
 });
 
 test("the data summary lists a database behind a queue as without backup, and isn't about throughput", () => {

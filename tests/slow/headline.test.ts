@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { headlineInSteps, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -17,7 +17,7 @@ test.each(realisticDesigns)("the details of $id change nothing that its headline
   const shown = (report: HeadlineReport) => ({
     tiles: [null, ...design.journeys.keys()].map((id) => headlineTiles(design, report, id)),
     lead: leadSentence(design, report),
-    bottlenecks: bottleneckRows(design, report, 3),
+    limits: limitRows(design, report),
     caches: report.nodes.map(({ cache }) => cache),
     shards: report.data.sharding,
   });

@@ -17,8 +17,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
+import { required } from "#src/core/util/required.ts";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
-import { BottlenecksSection } from "#src/editor/analysis-pane/performance/bottlenecks-section.tsx";
+import { LimitsSection } from "#src/editor/analysis-pane/performance/limits-section.tsx";
 import { UtilizationSection } from "#src/editor/analysis-pane/performance/utilization-section.tsx";
 import { AvailabilitySection } from "#src/editor/analysis-pane/risks/availability-section.tsx";
 import { EditorContext, type OpenEditor } from "#src/editor/ui-store/use-session.ts";
@@ -113,10 +114,13 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   const maxThroughput = /Max throughput: (?:at most |over )?([\d,.]+)/.exec(cli)?.[1] ?? "";
   if (/No load meets/.test(cli)) expect.soft(throughput.join(" ")).toMatch(/^Saturates at [1-9].*No load meets/);
   else expect.soft(throughput[1]?.replace(/^[≤>]\s/, ""), "max throughput").toBe(maxThroughput);
-  const unscaled = [cli, markdown, pane(createElement(BottlenecksSection, { design, report })).flat().join(" ")].map(
-    (text) => /Without scaling: .*?\.(?=\s|$)/.exec(text)?.[0],
-  );
-  expect.soft(new Set(unscaled).size, unscaled.join("\n")).toBe(1);
+  const journey = required(report.journeys[0], "journey");
+  const firstLimits = [
+    pane(createElement(LimitsSection, { design, report, journey })),
+    tableIn(cli, /^Limit {2}/m),
+    tableIn(markdown, /^\| Limit \|/m),
+  ].map((table) => table.find((row) => row.join().includes("First limit"))?.filter((cell) => cell.endsWith("req/s")));
+  expect.soft(new Set(firstLimits.map(String)).size, firstLimits.join("\n")).toBe(1);
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);
@@ -153,11 +157,14 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
 function expectSameUtilization({ design, report, cli, markdown, pane }: Views): void {
   const components = tableIn(cli, /^Component {2}/m);
   const utilizationOf = (name = "") =>
-    cellOf(components, name.replace(/: (?!(connections|link) to )[^:]+$/, ""), "Utilization");
+    cellOf(
+      components,
+      name.replace(/\. (First limit|Waits for).*/, "").replace(/: (?!(connections|link) to )[^:]+$/, ""),
+      "Utilization",
+    );
   const tables = {
-    Bottlenecks: pane(createElement(BottlenecksSection, { design, report })),
     Performance: pane(createElement(UtilizationSection, { design, report, aside: null })),
-    report: tableIn(markdown, /^\| Component \| Size \| Utilization/m),
+    report: tableIn(markdown, /^\| Limit \| Size \| Utilization/m),
   };
   for (const [view, table] of Object.entries(tables)) {
     const rows = table.filter(([name]) => utilizationOf(name) !== undefined);

@@ -3,11 +3,11 @@ import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { journeyPoint, seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
-import { bottleneckRows, describeBottlenecks } from "./bottleneck-rows.ts";
 import { formatMetric } from "./definitions/metric-definition.ts";
 import { nodeMetrics } from "./definitions/node-metrics.ts";
 import { bottleneckOf, maxThroughputOf } from "./headline-metrics.ts";
 import { headlineTiles } from "./headline-tiles.ts";
+import { describeRejections, formatLimitLoad, limitRows } from "./limit-rows.ts";
 import { liveTiles } from "./live-tiles.ts";
 import type { MetricTile, TileId } from "./metric-tile.ts";
 import { type LiveJourney, trafficAt } from "./simulation/live-traffic.ts";
@@ -213,13 +213,16 @@ test("shows a negligible queueing delay as a bound", () => {
   expect(delayAt(300)).toMatch(/^[\d.]+\sms$/);
 });
 
-describe("bottlenecks", () => {
-  test("start with the bottleneck, and explain a lower max throughput", () => {
+describe("limits", () => {
+  test("start with an SLO that is missed before the bottleneck saturates", () => {
     const { design, report } = analyzeFile(singleService(400, [{ ratePerSecond: 100, ...p99(60) }]), 2);
-    const [first] = bottleneckRows(design, report, 3);
-    expect(first).toMatchObject({ id: bottleneckOf(report), name: "API", utilization: expect.closeTo(0.5) });
-    expect(first?.saturatesAtPerSecond).toBeCloseTo(400);
-    expect(describeBottlenecks(design, report, 3)).toEqual(["Max throughput is limited by the latency SLO of order."]);
+    const [slo, saturation] = limitRows(design, report);
+    expect(slo).toMatchObject({ cause: "latency", journey: "order", isFirst: true, waitsFor: "API" });
+    expect(saturation).toMatchObject({ id: bottleneckOf(report), name: "API", isFirst: false });
+    expect(saturation).toMatchObject({
+      today: { load: expect.closeTo(4) },
+      usage: { utilization: expect.closeTo(0.5) },
+    });
   });
 
   test("keep a saturation point below a rejecting rate limit, and explain the utilization behind it", () => {
@@ -242,14 +245,16 @@ describe("bottlenecks", () => {
       ],
       journeys: [{ id: "j", source: "users", ratePerSecond: 1000 }],
     });
-    expect(bottleneckRows(design, report, 4).map((row) => [row.id, row.saturatesAtPerSecond])).toEqual([
-      ["a", expect.closeTo(60)],
-      ["b", expect.closeTo(90)],
-      ["gateway", expect.closeTo(100)],
-      ["c", null],
+    const rows = limitRows(design, report);
+    expect(rows.map(({ id, today }) => `${id}: ${formatLimitLoad(report, today)}`.replace(/\s/g, " "))).toEqual([
+      "a: 60 req/s",
+      "b: 90 req/s",
+      "gateway: 100 req/s",
+      "c: over 1,000 req/s",
     ]);
-    expect(describeBottlenecks(design, report, 4)).toContain("Utilization excludes the requests that gateway rejects.");
-    expect(describeBottlenecks(design, report, 1).join(" ")).toMatch(/With them, a would be at 1,670%/);
+    expect(describeRejections(design, report, rows.slice(0, 1))).toBe(
+      "Utilization excludes the requests that gateway rejects. With them, a would be at 1,670%.",
+    );
   });
 
   test("explain a caller that saturates by blocking on the bottleneck", () => {
@@ -261,7 +266,10 @@ describe("bottlenecks", () => {
         { id: "db", kind: "service", settings: { concurrency: 1, latencyMs: 5, capacityPerSecond: 200 } },
       ],
     });
-    expect(describeBottlenecks(design, report, 3)).toEqual(["api saturates by waiting for db."]);
+    expect(limitRows(design, report).map(({ id, waitsFor }) => [id, waitsFor])).toEqual([
+      ["db", null],
+      ["api", "db"],
+    ]);
   });
 });
 

@@ -10,7 +10,7 @@ const tabs = {
   performance: {
     label: "Performance",
     sections: {
-      bottlenecks: "Bottlenecks",
+      bottlenecks: "Limits",
       "load-curve": "Latency vs. load",
       "peak-backlog": "Backlog over time",
       utilization: "Utilization by component",

@@ -9,7 +9,6 @@ import { buildDiagramSegments, buildStressDiagrams, buildViewSections } from "./
 import { assumptionAppendix, componentAppendix, latencyAppendix, methodologyAppendix } from "./sections/appendix.ts";
 import { assumptionSection } from "./sections/assumptions.ts";
 import { availabilitySection } from "./sections/availability.ts";
-import { bottleneckSection } from "./sections/bottlenecks.ts";
 import { costSection, journeyCostSection } from "./sections/costs.ts";
 import { dataSection, dataSummary } from "./sections/data.ts";
 import { apiSection } from "./sections/data-model-and-api.ts";
@@ -21,6 +20,7 @@ import { fillFirstPage, firstPage, reportTitle } from "./sections/first-page.ts"
 import { guessTable } from "./sections/guesses.ts";
 import { journeyAppendix } from "./sections/journeys.ts";
 import { latencyBreakdownSection, type SequenceDetail } from "./sections/latency-breakdown.ts";
+import { limitSection } from "./sections/limits.ts";
 import { loadCurveSection } from "./sections/load-curve.ts";
 import { measurementSection } from "./sections/measurements.ts";
 import { questionSection } from "./sections/open-questions.ts";
@@ -63,7 +63,7 @@ export function buildReport(context: ReportContext, { isFull = false }: ReportOp
       // A sequence diagram can't break across pages, so it comes first, where a page starts.
       latencyBreakdownSection(context, limit, sequences),
       isFull ? loadCurveSection(context) : [],
-      bottleneckSection(context, limit),
+      limitSection(context, limit),
       isMinimal ? [] : deployment,
     ];
     const laterSections = [

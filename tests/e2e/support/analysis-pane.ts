@@ -5,7 +5,7 @@ import { expect } from "./test.ts";
 /** Section headings in display order. Some sections, such as "Accepted risks", appear only if they have content. */
 export const sectionsByTab = {
   Overview: ["Other risks", "Journeys"],
-  Performance: ["Bottlenecks", "Latency vs. load", "Utilization by component", "Latency percentiles"],
+  Performance: ["Limits", "Latency vs. load", "Utilization by component", "Latency percentiles"],
   Risks: [
     "Overloaded components",
     "Single points of failure",

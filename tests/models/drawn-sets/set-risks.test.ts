@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { topActions } from "#src/analysis/advice/top-actions.ts";
 import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
-import { bottleneckRows } from "#src/analysis/metrics/bottleneck-rows.ts";
+import { limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { listedRisks, membersOf, type RiskEntry, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
@@ -145,6 +145,10 @@ describe("the limit of a drawn set", () => {
     [hotShard, ["Shard 1", "Shard 2 and Shard 3"]],
   ])("has one row for equally loaded members in %s", (text, names) => {
     const { design, report } = solve(text);
-    expect(bottleneckRows(design, report, 3).map(({ name }) => name)).toEqual(names);
+    expect(
+      limitRows(design, report)
+        .filter(({ scaled }) => scaled !== "scales")
+        .map(({ name }) => name),
+    ).toEqual(names);
   });
 });

@@ -8,7 +8,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { bottleneckSection } from "#src/io/report/sections/bottlenecks.ts";
+import { limitSection } from "#src/io/report/sections/limits.ts";
 import { contextOf, markdownOf } from "../../support/io/report.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 import { variantOf } from "./subject.ts";
@@ -78,12 +78,12 @@ c -> dynamodb`);
   expect(riskOf(report, /fails if any of/).impact).toMatch(/The largest cause is CDN \(5\d\smin\/year\)\./);
 });
 
-test("the report's bottleneck table has the count that the overload's fix offers", () => {
+test("the report's table of limits has the count that the overload's fix offers", () => {
   const text = "design (3 zones)\nusers 900/s -> api x4 (100 rps each)";
   const report = reportOf(text);
   expect(nodeOf(report, "api").instancesNeeded).toBe(13);
   expect(riskOf(report, /is overloaded/).prevention).toContain("Run 15 instances");
-  expect(markdownOf(bottleneckSection(contextOf(sketchFrom(text)), (rows) => rows))).toMatch(/\| 15 \|/);
+  expect(markdownOf(limitSection(contextOf(sketchFrom(text)), (rows) => rows))).toMatch(/\| 15 \|/);
 });
 
 test("a zone outage that only delays messages names their cause, and the requests that fail during failover", () => {

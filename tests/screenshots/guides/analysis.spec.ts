@@ -24,7 +24,7 @@ test(guide, async ({ page }) => {
     await expect(answer(page)).toContainText(quoted("Shop API is the first limit, at about 8,000"));
     await expect(metricTile(page, "Availability")).toContainText(quoted("99.967%"));
     await openTab(page, "Performance");
-    await expect(paneSection(page, "Bottlenecks")).toContainText("Shop API");
+    await expect(paneSection(page, "Limits")).toContainText("Shop API");
     await openTab(page, "Overview");
   });
 

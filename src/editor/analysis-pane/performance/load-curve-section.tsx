@@ -1,39 +1,35 @@
 import { useEffect, useState } from "react";
 import { bandLabel, curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
-import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { formatLimitLoad, journeyLimitOf, limitRows } from "#src/analysis/metrics/limit-rows.ts";
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyPhrase } from "#src/core/design/names.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
-import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
-import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import type { LineChartSpec } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
-import { metricColumn } from "#src/io/report/document.ts";
-import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { describeChartScope, kneeText, type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
 
 const views = labeledOptions({ latency: "Latency", throughput: "Throughput" });
 
 type View = (typeof views)[number]["value"];
 
-/** Almost every curve has a knee, so reserving its row keeps the content below still. */
-const pendingKneeRow = {
-  [metricColumn]: { text: kneeText.label, note: kneeText.detail },
-  "Total traffic": { text: "…" },
-};
+/** The longest name that fits above the chart beside its load and the label of the current one, in pixels. */
+const maxNameWidth = 150;
 
-/** Charts a journey's latency or throughput as all traffic grows, and lists the loads at which behavior changes. */
+/** Charts a journey's latency or throughput as all traffic grows, and marks its row of the table of limits. */
 export function LoadCurveSection(props: JourneyViewProps) {
-  const { report, journey } = props;
+  const { journey } = props;
   const session = useSessionCommands();
   const [view, setView] = useState<View>("latency");
   useEffect(() => session.subscribeToCurve(), [session]);
@@ -41,20 +37,6 @@ export function LoadCurveSection(props: JourneyViewProps) {
   // Only a whole journey has a likely range.
   const hasBand = view === "latency" && props.design.journeys.has(journey.id);
   const likely = useLikelyRanges(hasBand ? journey.id : null);
-  const thresholds = loadThresholds(props, curve === null ? null : findKneeLoad(curve, journey.id));
-  const peakRate = peakRateOf(report);
-  const rows = thresholds.map(({ label, detail, load, metric }) => ({
-    [metricColumn]: { text: label, note: detail },
-    "Total traffic": {
-      text: formatThroughput(report, load * peakRate),
-      value: load,
-      metric,
-      metricTitle: label.toLowerCase(),
-    },
-  }));
-  const scaling = report.withScaling ? "This chart shows the current instance counts, without scaling." : "";
-  const total = journey.services ? `The curve covers all services of ${journeyPhrase(props.design, journey.id)}.` : "";
-  const note = joinNonEmpty([total, describeChartScope(props), scaling], " ");
   return (
     <PaneSection
       id="load-curve"
@@ -64,11 +46,12 @@ export function LoadCurveSection(props: JourneyViewProps) {
         {curve === null ? (
           <PaneNote>Computing the curve.</PaneNote>
         ) : (
-          <Chart {...props} view={view} curve={curveOf(curve, journey.id)} likely={likely} thresholds={thresholds} />
+          <Chart {...props} view={view} curve={curveOf(curve, journey.id)} likely={likely} />
         )}
       </div>
-      <BlockView blocks={dataTable("Load thresholds", curve === null ? [pendingKneeRow, ...rows] : rows)} />
-      {note === "" ? null : <PaneNote>{note}</PaneNote>}
+      {journey.services ? (
+        <PaneNote>The curve covers all services of {journeyPhrase(props.design, journey.id)}.</PaneNote>
+      ) : null}
     </PaneSection>
   );
 }
@@ -77,10 +60,9 @@ interface ChartProps extends JourneyViewProps {
   readonly view: View;
   readonly curve: readonly LoadCurvePoint[];
   readonly likely: LikelyRanges | null;
-  readonly thresholds: readonly LoadThreshold[];
 }
 
-function Chart({ design, report, journey, view, curve, likely, thresholds }: ChartProps) {
+function Chart({ design, report, journey, view, curve, likely }: ChartProps) {
   const name = journeyPhrase(design, journey.id);
   const peakRate = peakRateOf(report);
   const points = curve.map((point) => findById(point.journeys, journey.id));
@@ -89,11 +71,11 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
     x: curve.map(({ load }) => load * peakRate),
     markers: [
       { x: report.load * peakRate, label: "Now", tone: "ink" as const },
-      ...thresholds.flatMap(({ load, marker }) => (marker === undefined ? [] : [{ ...marker, x: load * peakRate }])),
+      ...limitMarkers({ design, report, journey }),
     ],
   };
   const axisUpTo = (load = curve.at(-1)?.load ?? 0) => ({
-    label: "total traffic",
+    label: report.withScaling ? "total traffic, today's instances" : "total traffic",
     format: (rate: number) => formatRate(rate),
     min: 0,
     max: 1.02 * Math.max(load, report.load) * peakRate,
@@ -147,19 +129,10 @@ function Chart({ design, report, journey, view, curve, likely, thresholds }: Cha
   );
 }
 
-/**
- * Returns the load beyond which a journey's latency grows faster than its throughput (the knee). That's where
- * throughput / p99 latency, called power, peaks. Returns null if it's still rising at the end of the curve. Source: L.
- * Kleinrock, "Power and deterministic rules of thumb for probabilistic problems in computer communications", 1979.
- */
-export function findKneeLoad(curve: readonly LoadCurvePoint[], journeyId: string): number | null {
-  let best: { load: number; power: number; isLast: boolean } | null = null;
-  for (const point of curve) {
-    const journey = findById(point.journeys, journeyId);
-    if (journey === undefined || journey.p99 === null || journey.p99 <= 0) continue;
-    const power = journey.completedPerSecond / journey.p99;
-    if (best === null || power > best.power) best = { load: point.load, power, isLast: true };
-    else best.isLast = false;
-  }
-  return best === null || best.isLast ? null : best.load;
+function limitMarkers({ design, report, journey }: JourneyViewProps): NonNullable<LineChartSpec["markers"]> {
+  const limit = journeyLimitOf(limitRows(design, report), journey);
+  if (limit?.today == null) return [];
+  const name = truncateToWidth(limit.name, { size: 11 }, maxNameWidth);
+  const label = `${name}: ${formatLimitLoad(report, limit.today)}`;
+  return [{ x: limit.today.load * peakRateOf(report), label, tone: "over" }];
 }

@@ -10,8 +10,8 @@ import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { JourneyChoice } from "../journey-choice.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { BottlenecksSection } from "./bottlenecks-section.tsx";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
+import { LimitsSection } from "./limits-section.tsx";
 import { LoadCurveSection } from "./load-curve-section.tsx";
 import { PeakBacklogSection } from "./peak-backlog-section.tsx";
 import { UtilizationSection } from "./utilization-section.tsx";
@@ -47,7 +47,7 @@ export function PerformanceTab() {
     p99 === null ? "" : `p50 ${formatLatency(p50, row.targets)}, p99 ${formatLatency(p99, row.targets)}${method}`;
   return (
     <TabBody>
-      <BottlenecksSection design={design} report={report} />
+      <LimitsSection {...view} />
       <JourneyChoice {...view} />
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />

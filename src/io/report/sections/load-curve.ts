@@ -1,9 +1,9 @@
 import { curveOf, latencyCurves } from "#src/analysis/metrics/correct-curve.ts";
 import { formatThroughput, peakRateOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
+import { journeyLimitOf, type LimitRow, limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { chartedJourneys } from "#src/analysis/metrics/rank-journeys.ts";
-import { journeyLabel, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
-import { saturationOf } from "#src/core/results/journey-saturation.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
 import { roundRateDown } from "#src/core/util/format-limit.ts";
@@ -17,8 +17,10 @@ import type { ReportContext } from "../report-context.ts";
 export function loadCurveSection(context: ReportContext): Blocks {
   const { report, curve = [] } = context;
   const peakRate = peakRateOf(report);
+  // The chart shades the range above saturation, and draws an SLO as a line.
+  const saturations = limitRows(context.design, report).filter(({ cause }) => cause === "saturation");
   const panels = chartedJourneys(context)
-    .map((journey) => buildPanel(context, curveOf(curve, journey.id), journey))
+    .map((journey) => buildPanel(context, curveOf(curve, journey.id), journey, journeyLimitOf(saturations, journey)))
     .filter(({ p99 }) => p99.some((ms) => ms !== null));
   if (panels.length === 0 || peakRate === 0) return [];
   const titles = panels.map(({ title }) => title).join(", ");
@@ -33,7 +35,7 @@ export function loadCurveSection(context: ReportContext): Blocks {
   const rows = panels.flatMap((panel) => sampleRows(report, panel));
   const data = table(["Journey", "Total traffic", "p99 latency"], rows);
   return [
-    heading(2, `Latency versus load${report.withScaling !== undefined ? ", without scaling" : ""}`),
+    heading(2, `Latency versus load${report.withScaling !== undefined ? ", with today's instances" : ""}`),
     { type: "chart", image, data },
   ];
 }
@@ -54,16 +56,20 @@ function buildPanel(
   { design, report, likely }: ReportContext,
   curve: readonly LoadCurvePoint[],
   journey: JourneyReport,
+  limit: LimitRow | undefined,
 ): LatencyPanel {
   const slo = journey.targets.find(({ percentile }) => percentile === 99) ?? journey.targets[0];
   const peakRate = peakRateOf(report);
-  const limit = saturationOf(report, journey);
   return {
     title: journeyLabel(design, journey.id),
     rates: curve.map(({ load }) => load * peakRate),
-    saturation: limit ? { rate: limit.load * peakRate, label: `${nodeName(design, limit.node)} is saturated` } : null,
+    saturation: limit?.today ? { rate: limit.today.load * peakRate, label: formatSaturated(limit) } : null,
     ...latencyCurves(curve, journey, likely ?? null),
     currentMs: journey.latencyMs.p99,
     slo: slo === undefined ? null : { ms: slo.ms, label: `p${slo.percentile} SLO` },
   };
+}
+
+function formatSaturated({ name, members }: LimitRow): string {
+  return `${name} ${members.length === 1 ? "is" : "are"} saturated`;
 }

@@ -4,7 +4,7 @@ import { metricHeading } from "#src/analysis/metrics/definitions/metric-definiti
 import { hopMetrics, latencyTargetMetric } from "#src/analysis/metrics/definitions/path-metrics.ts";
 import { peakBacklogMetrics } from "#src/analysis/metrics/definitions/peak-backlog-metrics.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyLabel, journeyPhrase, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -31,7 +31,7 @@ export function journeyTable(
   { design, report }: Pick<ReportContext, "design" | "report">,
   journey: JourneyReport,
 ): Blocks {
-  const { id, latencyMs, targets, maxPerSecond, bottleneck, closed } = journey;
+  const { id, latencyMs, targets, closed } = journey;
   const { cell, columns } = metricCells(journeyMetrics, journey, { of: "journey", id }, report);
   const latencies = percentiles.flatMap((name) => {
     const ms = latencyMs[name];
@@ -49,12 +49,6 @@ export function journeyTable(
   return factTable(`Latency and throughput of ${journeyPhrase(design, id)}`, {
     ...Object.fromEntries([...latencies, ...slos]),
     ...columns("completedPerSecond", "failedShare", "availability"),
-    "Journey rate at saturation":
-      maxPerSecond === null || bottleneck === null
-        ? ""
-        : cell("maxPerSecond", {
-            note: `${nodeName(design, bottleneck)}${report.withScaling === undefined ? "" : ", without scaling"}`,
-          }),
     "Retry amplification": journey.retryAmplification > 1 ? cell("retryAmplification") : "",
     ...users?.columns("users"),
     ...(closed?.bounds && users?.columns("saturationUsers", "asymptotic.throughputPerSecond.most")),
