@@ -22,6 +22,7 @@ import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { actionBudget, alternativeCorrections, variantAfter } from "./action-steps.ts";
 import { addedCost } from "./added-cost.ts";
+import { briefTitleOfEdits, formatFixResult } from "./brief-fix.ts";
 import { clearlyPasses, maxFixedUtilization } from "./clearly-passes.ts";
 import type { LeadFix } from "./lead-fix.ts";
 import { manualActions } from "./manual-action.ts";
@@ -59,11 +60,23 @@ function riskFixes(state: SolvedState): readonly LeadFix[] {
   const report = refinedReport(checked);
   const corrections = alternativeCorrections(checked, report, maxFixes).map(({ action, design, after }) => {
     const { benefit, riskKeys: _, ...fix } = action;
-    return { ...fix, outcome: benefit, note: describeRemaining(design, after), tradeOff: "" };
+    return {
+      ...fix,
+      briefTitle: briefTitleOfEdits(state.design, fix.title, fix.edits),
+      briefOutcome: formatFixResult(report, after) ?? "",
+      outcome: benefit,
+      note: describeRemaining(design, after),
+      tradeOff: "",
+    };
   });
   if (corrections.length > 0) return corrections;
   const noEdit = { note: "", tradeOff: "", monthlyCost: null, edits: [] };
-  return manualActions(checked, report).map(({ title, benefit }) => ({ ...noEdit, title, outcome: benefit }));
+  return manualActions(checked, report).map(({ title, benefit }) => ({
+    ...noEdit,
+    title,
+    briefTitle: title,
+    outcome: benefit,
+  }));
 }
 
 /** Returns fixes for an SLO that's missed even without the overload. Each includes the fix for the overload. */
@@ -71,16 +84,23 @@ function sloFixesWith(state: SolvedState, relief: ComponentFix): readonly LeadFi
   const { design, analysis, report } = required(variantAfter(state, relief.edits), "verified fix");
   const fixes = needsFix(report()) ? riskFixes({ ...state, design, analysis, report: report() }) : [];
   if (fixes.every(({ edits }) => edits.length === 0)) return [relief, ...fixes].slice(0, maxFixes);
-  return fixes.map((fix) => ({
+  return fixes.map((fix) => withRelief(state.design, fix, relief));
+}
+
+function withRelief(design: Design, fix: LeadFix, relief: ComponentFix): LeadFix {
+  const title = `${fix.title}, and ${inSentence(relief.title)}`;
+  const edits = [...relief.edits, ...fix.edits];
+  return {
     ...fix,
-    title: `${fix.title}, and ${inSentence(relief.title)}`,
+    title,
     shortTitle: fix.title,
+    briefTitle: briefTitleOfEdits(design, title, edits),
     note: joinNonEmpty([relief.included, fix.note], " "),
     tradeOff: relief.tradeOff,
     monthlyCost: fix.monthlyCost === null ? null : fix.monthlyCost + (relief.monthlyCost ?? 0),
     unpriced: [relief, fix].flatMap(({ unpriced = [] }) => unpriced),
-    edits: [...relief.edits, ...fix.edits],
-  }));
+    edits,
+  };
 }
 
 /** Returns up to three fixes for a component above its utilization target. An overload gets the lead fix first. */
@@ -114,7 +134,7 @@ interface VerifiedFix extends Pick<LeadFix, "monthlyCost"> {
 }
 
 function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix | null {
-  const { type, title, shortTitle, note, tradeOff, edit } = relief;
+  const { type, title, shortTitle, briefTitle, note, tradeOff, edit } = relief;
   const { design, catalog, report: before } = state;
   const edits = [edit];
   const variant = variantAfter(state, edits);
@@ -136,7 +156,8 @@ function verify(state: SolvedState, node: string, relief: Relief): VerifiedFix |
     const alike = relief.nodes.filter((id) => isNearlyEqual(utilizationOf(after, id), utilization));
     const highest = Math.max(...alike.map((id) => utilizationOf(after, id)));
     const outcome = `${formatUtilization(highest)} utilization for ${titleSubjectOf(design, alike).name}`;
-    const text = { title, shortTitle, outcome, note: joinNonEmpty(notes, " "), tradeOff };
+    const briefOutcome = formatFixResult(before, after) ?? `${formatUtilization(highest)} utilization`;
+    const text = { title, shortTitle, briefTitle, outcome, briefOutcome, note: joinNonEmpty(notes, " "), tradeOff };
     return { ...text, ...price, edits, included: note, passes, reliefType: type };
   }
   // Queued writes change what a response promises, so a lower price doesn't make them the first choice.

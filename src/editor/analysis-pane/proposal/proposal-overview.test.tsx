@@ -72,7 +72,8 @@ test("keeping or applying a fix at a higher load leaves the proposal's traffic a
   const rates = () => [...session.getDesign().journeys.values()].map(({ ratePerSecond }) => ratePerSecond);
   act(() => session.setLoad(3));
   const fixes = await find("list", "Fixes");
-  expect(fixes).toHaveTextContent(/Apply also sets the peak load to 3,000\sreq\/s\./);
+  await userEvent.click(within(fixes).getByRole("button", { expanded: false }));
+  expect(within(fixes).getByText(/Apply also sets the peak load to 3,000\sreq\/s\./)).toBeVisible();
   const { nodes } = session.getStored();
   await userEvent.click(within(fixes).getAllByRole("button", { name: /^Keep as proposal: / })[0] ?? fixes);
   expect(session.getState()).toMatchObject({ load: 3, proposalId: expect.any(String) });

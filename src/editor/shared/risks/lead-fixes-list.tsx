@@ -1,13 +1,14 @@
-import { type MouseEvent, useId, useRef } from "react";
-import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
+import { ChevronDown } from "lucide-react";
+import { type MouseEvent, useId, useRef, useState } from "react";
+import { applyLeadFix, type LeadFix, summarizeLeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { useIsReadOnly, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
-import { KeepButton, keepEdit } from "../comparison/keep-as-proposal.tsx";
+import { keepEdit } from "../comparison/keep-as-proposal.tsx";
 import { refitDiagram } from "../refit-diagram.ts";
 import { useBackgroundAnalysis } from "../use-background-analysis.ts";
 import styles from "./lead-fixes.module.css";
@@ -24,35 +25,58 @@ export function FixList({ nodeId }: FixListProps) {
   const subject = node === undefined ? ({ type: "fixes" } as const) : ({ type: "nodeFixes", node } as const);
   const fixes = useBackgroundAnalysis<typeof subject.type>({ ...subject, load, whatIfEffects });
   const failure = useSession((state) => state[subject.type].failure);
+  const [showsOthers, setShowsOthers] = useState(false);
   // The placeholder keeps the height of the last list, so that the content below stays still while the user edits.
   const height = useRef<number>(undefined);
-  const wasEmpty = useRef(true);
-  // An overload almost always has a fix, but a refinement can still clear a missed SLO.
-  const expectsFixes = useSession(({ headline }) => node !== undefined || headline?.verdict.overloaded === true);
+  const wasEmpty = useRef(false);
   if (fixes !== undefined) wasEmpty.current = fixes.length === 0;
-  if (wasEmpty.current && (fixes !== undefined || !expectsFixes)) return null;
+  if (wasEmpty.current) return null;
   if (fixes === undefined) {
     return (
-      <p className={styles["pending"]} style={{ minHeight: height.current }} aria-busy={failure === null}>
-        {failure ?? "Checking fixes…"}
-      </p>
+      <div className={styles["fixes"]} style={{ minHeight: height.current }}>
+        <p className={styles["pending"]} aria-busy={failure === null}>
+          {failure ?? "Checking fixes…"}
+        </p>
+      </div>
     );
   }
-  const measure = (list: HTMLElement | null): void => {
-    if (list?.offsetHeight) height.current = list.offsetHeight;
+  const measure = (block: HTMLElement | null): void => {
+    if (block?.offsetHeight) height.current = block.offsetHeight;
   };
+  const otherCount = fixes.length - 1;
   return (
-    <ul ref={measure} className={styles["list"]} aria-label="Fixes">
-      {fixes.map((fix, index) => (
-        <FixCard key={fix.title} fix={fix} isFirst={index === 0} />
-      ))}
-    </ul>
+    <div ref={measure} className={styles["fixes"]}>
+      <ul aria-label="Fixes">
+        {fixes.slice(0, showsOthers ? undefined : 1).map((fix, index) => (
+          <FixCard key={fix.title} fix={fix} isFirst={index === 0} isCompared={showsOthers && otherCount > 0} />
+        ))}
+      </ul>
+      {otherCount > 0 && (
+        <button
+          type="button"
+          className={styles["link"]}
+          aria-expanded={showsOthers}
+          onClick={() => setShowsOthers(!showsOthers)}
+        >
+          {showsOthers ? "Show fewer" : `${otherCount} other ${otherCount === 1 ? "fix" : "fixes"}`}
+        </button>
+      )}
+    </div>
   );
 }
 
-function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: boolean }) {
+interface FixCardProps {
+  readonly fix: LeadFix;
+  readonly isFirst: boolean;
+  /** Alternatives can have the same brief title, so a list of them shows the full ones. */
+  readonly isCompared: boolean;
+}
+
+function FixCard({ fix, isFirst, isCompared }: FixCardProps) {
+  const [isOpen, setOpen] = useState(false);
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
+  const summaryId = useId();
   const textId = useId();
   // A proposal is compared with the current design under the same traffic, so it doesn't keep the slider's load.
   const load = useSession((state) => (state.proposalId === null ? state.load : 1));
@@ -70,41 +94,41 @@ function FixCard({ fix, isFirst }: { readonly fix: LeadFix; readonly isFirst: bo
     pane?.focus({ preventScroll: true });
   }
   const keep = (): boolean => keepEdit(session, fix.shortTitle ?? fix.title, applyLeadFix, { fix, load: 1 });
-  const button = (
-    <Button
-      variant={isFirst ? "primary" : "default"}
-      aria-label={`Apply: ${fix.title}`}
-      aria-describedby={textId}
-      onClick={apply}
-    >
-      Apply
-    </Button>
-  );
-  const action =
-    fix.tradeOff === "" ? (
-      button
-    ) : (
-      <Tooltip content={fix.tradeOff} side="top">
-        {button}
-      </Tooltip>
-    );
+  const { unpriced = [] } = fix;
+  const title = isOpen || isCompared ? fix.title : fix.briefTitle;
   return (
     <li className={styles["fix"]}>
-      <div>
-        <b>{isolateRtl(fix.title)}</b>
-        <div id={textId}>
-          <p>{isolateRtl(describeLeadFix(fix))}</p>
-          {fix.note === "" ? null : <p>{isolateRtl(fix.note)}</p>}
-          {canApply && load !== 1 && <p>Apply also sets the peak load to {formatRateOf(load * peakRate)}.</p>}
-          <p hidden>{fix.tradeOff}</p>
-        </div>
-      </div>
+      <button type="button" className={styles["summary"]} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <b>
+          {isolateRtl(title)}
+          <ChevronDown size={13} />
+        </b>{" "}
+        <span id={summaryId}>{summarizeLeadFix(fix)}</span>
+      </button>
       {canApply && (
-        <span className={styles["actions"]}>
-          <KeepButton title={fix.title} onClick={keep} />
-          {action}
-        </span>
+        <Button
+          variant={isFirst ? "primary" : "default"}
+          aria-label={`Apply: ${fix.title}`}
+          aria-describedby={`${summaryId} ${textId}`}
+          onClick={apply}
+        >
+          Apply
+        </Button>
       )}
+      <div className={styles["details"]} hidden={!isOpen}>
+        <div id={textId}>
+          <p>{isolateRtl(fix.outcome)}.</p>
+          {unpriced.length > 0 && <p>The cost excludes {isolateRtl(formatNameList(unpriced))}.</p>}
+          {fix.note !== "" && <p>{isolateRtl(fix.note)}</p>}
+          {fix.tradeOff !== "" && <p>{isolateRtl(fix.tradeOff)}</p>}
+          {canApply && load !== 1 && <p>Apply also sets the peak load to {formatRateOf(load * peakRate)}.</p>}
+        </div>
+        {canApply && (
+          <button type="button" className={styles["link"]} aria-label={`Keep as proposal: ${fix.title}`} onClick={keep}>
+            Keep as proposal
+          </button>
+        )}
+      </div>
     </li>
   );
 }

@@ -3,6 +3,7 @@ import { needsFix } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import styles from "./lead-fixes.module.css";
 import type { FixListProps } from "./lead-fixes-list.tsx";
 
 const FixList = lazyComponent(async () => (await import("./lead-fixes-list.tsx")).FixList);
@@ -15,5 +16,10 @@ export function LeadFixes({ nodeId }: FixListProps) {
     const metrics = nodeMetrics.get(nodeId);
     return metrics !== undefined && loadStateOf(metrics) !== "ok";
   });
-  return <Suspense>{isNeeded ? <FixList nodeId={nodeId} /> : null}</Suspense>;
+  if (!isNeeded) return null;
+  return (
+    <Suspense fallback={<div className={styles["fixes"]} />}>
+      <FixList nodeId={nodeId} />
+    </Suspense>
+  );
 }
