@@ -46,7 +46,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
     await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at about 70,000/u);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
     // The latency SLO is missed just before saturation.
-    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*83% headroom at peak/);
+    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*1\.8× this load/);
     const bars = await openSection(page, "Limits");
     await expect(bars.getByRole("row").nth(1)).toContainText(/^Latency SLO.*Follow a link.*First limit.*70,000\sreq/u);
     await expect(bars.getByRole("row").nth(2)).toContainText(/^Redirect API.*70,000\sreq\/s/u);

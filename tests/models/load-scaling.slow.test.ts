@@ -128,7 +128,7 @@ describe("max throughput", () => {
   it("says that nothing limits the design up to 100×", () => {
     const design = sketchFrom("users 100/s -> lb -> api");
     const { value, detail } = headlineTiles(design, reportOf(design), null).throughput;
-    expect([plain(value), detail]).toEqual(["> 10,000", "No limit up to 100×"]);
+    expect([plain(value), detail]).toEqual(["> 10,000", "Over 100× this load"]);
   });
 
   it("treats a set count and a consumer's partitions as limits", () => {

@@ -47,12 +47,12 @@ const twoJourneys = singleService(400, [
 
 describe("max throughput", () => {
   test.each([
-    [145, 1, "145 req/s | info | 45% headroom at peak"],
-    [105, 1, "105 req/s | near | 5% headroom at peak"],
+    [145, 1, "145 req/s | info | 1.45× this load"],
+    [105, 1, "105 req/s | near | 1.05× this load"],
     [80, 1, "80 req/s | missed | Overloaded at peak"],
-    [400, 2, "400 req/s | info | 100% headroom at 2×"],
+    [400, 2, "400 req/s | info | 2× this load"],
     [400, 5, "400 req/s | missed | Overloaded at 5×"],
-    [2500, 1, "2,500 req/s | info | 25× the peak load"],
+    [2500, 1, "2,500 req/s | info | 25× this load"],
   ])("is the capacity of %d req/s, compared with %d× of a 100 req/s peak", (capacity, load, expected) => {
     expect(tileOf("throughput", withRate(capacity, 100), load)).toBe(expected);
   });
@@ -63,7 +63,7 @@ describe("max throughput", () => {
     expect(maxLoad).toBeLessThan(3.9);
     expect(analyzeFile(file, maxLoad).report.verdict.passed).toBe(true);
     expect(analyzeFile(file, maxLoad * 1.02).report.verdict.passed).toBe(false);
-    expect(tileOf("throughput", file, 3.95)).toMatch(/missed \| \d+% below 3\.95× load$/);
+    expect(tileOf("throughput", file, 3.95)).toMatch(/missed \| 75\.5% of this load$/);
   });
 
   test("is the saturation point if no load meets an SLO, and unlimited if nothing has a capacity", () => {
@@ -299,21 +299,19 @@ describe("significant digits", () => {
   const journeys = [{ ratePerSecond: 5400 }];
 
   test("max throughput has three if the capacity is set, and two if it has a range or is a default", () => {
-    expect(tileOf("throughput", singleService(7872, journeys))).toBe("7,870 req/s | info | 45% headroom at peak");
+    expect(tileOf("throughput", singleService(7872, journeys))).toBe("7,870 req/s | info | 1.45× this load");
     const ranges = { capacityPerSecond: [6000, 9000] };
-    expect(tileOf("throughput", singleService(7872, journeys, { ranges }))).toBe(
-      "7,800 req/s | info | 44% headroom at peak",
-    );
+    expect(tileOf("throughput", singleService(7872, journeys, { ranges }))).toBe("7,800 req/s | info | 1.4× this load");
     expect(analyzeFile(singleService(7872, journeys, { settings: {} })).report.limitDigits).toBe(2);
   });
 
   test.each([
-    [700, 68, 57],
-    [1150, 2, 2],
-  ])("1,185 req/s over %d req/s is %d percent headroom, or %d with two digits", (ratePerSecond, exact, rounded) => {
+    [700, 1.69, 1.6],
+    [1150, 1.03, 1.03],
+  ])("1,185 req/s over %d req/s is %d×, or %d× with two digits", (ratePerSecond, exact, rounded) => {
     const tile = (service: File): string => tileOf("throughput", singleService(1185, [{ ratePerSecond }], service));
-    expect(tile({})).toContain(`| ${exact}% headroom`);
-    expect(tile({ ranges: { capacityPerSecond: [900, 1500] } })).toContain(`| ${rounded}% headroom`);
+    expect(tile({})).toContain(`| ${exact}× this load`);
+    expect(tile({ ranges: { capacityPerSecond: [900, 1500] } })).toContain(`| ${rounded}× this load`);
   });
 
   test("cost has three if it's entered, two at list prices, and more if it's close to the budget", () => {
@@ -340,7 +338,6 @@ test("the cost tile shows its range, and rates the budget during an overload", (
   expect(withLikelyRanges(headlineTiles(design, partial, null), design, partial, likely).cost).toMatchObject({
     likely: "likely $13,000 to $28,000",
     likelyInFull: "likely $13,000 to $28,000",
-    spread: [13 / 16, 28 / 16],
     detail: "$24,000 budget likely met",
   });
 });

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyLabel, journeyWithVerb } from "#src/core/design/names.ts";
-import { isBacklogged, isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import { journeyLabel, journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
+import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
@@ -15,10 +15,11 @@ import {
   formatPercent,
   UNIT_SPACE,
 } from "#src/core/util/format.ts";
-import { formatLimit, roundRateDown } from "#src/core/util/format-limit.ts";
-import { formatLatency } from "#src/core/util/precision.ts";
+import { digitsOfLimit } from "#src/core/util/format-limit.ts";
+import { formatLatency, roundDown } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
 import { costHeadline, costsByElement, formatBudgetStatus, formatSubstitutes, mainExclusion } from "./cost-text.ts";
+import { formatLimitMultiple } from "./first-limit.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -28,7 +29,6 @@ import {
   maxLoadOf,
   noLoadMeetsSlo,
   peakRateOf,
-  throughputDigits,
   unlimitedUpTo,
 } from "./headline-metrics.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
@@ -47,7 +47,7 @@ import {
   sortWorstFirst,
 } from "./text/format-verdict.ts";
 import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
-import { lacksLatency, mostFailingRow, selectedOrWorstRow } from "./worst-journey.ts";
+import { headlineJourneys, lacksLatency, mostFailingRow, selectedOrWorstRow } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -81,9 +81,11 @@ export function headlineTiles(design: Design, report: HeadlineReport, selectedJo
   const isIncomplete = coverage.isPartial || report.verdict.unread !== undefined || failing !== undefined || overloaded;
   const qualify = (tile: MetricTile): MetricTile =>
     tile.status === "met" ? { ...tile, status: isIncomplete ? "info" : passingStatus(report.verdict) } : tile;
+  const latency = qualify(withAccuracy(latencyTile(design, report, slowest), slowest));
+  const namesAll = slowest.id !== selectedJourneyId && overloaded && lacksLatency(report.verdict, slowest);
   return {
     throughput: qualify(throughput),
-    latency: qualify(withAccuracy(latencyTile(design, report, slowest), slowest)),
+    latency: namesAll ? { ...latency, caption: formatOverloadedJourneys(design, report, slowest) } : latency,
     availability: failureTile(design, report) ?? qualify(availabilityTile(design, report, leastAvailable)),
     cost: qualify(cost),
   };
@@ -127,27 +129,35 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
     description: `${cause} ${describeLimitWithoutScaling(design, report)}`.trimEnd(),
   };
   const { coverage, failing, overloaded, unread } = report.verdict;
-  if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   const ratio = maxLoad / load;
-  const shownRatio = roundRateDown(rate, throughputDigits(report, rate)) / (load * peakRateOf(report));
-  // The epsilon keeps floating-point error from rounding 45% down to 44%.
-  const percent = Math.floor((shownRatio - 1) * 100 + 1e-6);
-  if (ratio < 1) {
-    return {
-      ...tile,
-      status: passesAsRead(report.verdict) ? "near" : "missed",
-      detail: `${Math.max(1, -percent)}% below ${atLoad} load`,
-    };
+  const detail = formatLoadShare(report, maxLoad);
+  if (overloaded && failing === undefined) {
+    const caption = ratio < 1 ? { caption: detail } : {};
+    return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}`, ...caption };
   }
+  if (ratio < 1) return { ...tile, status: passesAsRead(report.verdict) ? "near" : "missed", detail };
   if (failing !== undefined) return { ...tile, status: "missed", detail: `Requests fail at ${atLoad}` };
   if (unread) return { ...tile, status: "near", detail: "Incomplete input" };
   if (coverage.isPartial) return { ...tile, status: "near", detail: capitalize(formatCoverage(coverage)) };
-  if (loadLimit === null) return { ...tile, status: "met", detail: `No limit up to ${formatMultiple(maxLoad)}` };
-  const detail =
-    ratio < 10
-      ? `${Math.max(0, percent)}% headroom at ${atLoad}`
-      : `${formatLimit(ratio)} the ${load === 1 ? "peak" : "current"} load`;
+  if (loadLimit === null) return { ...tile, status: "met", detail: `Over ${detail}` };
   return { ...tile, status: exceedsTarget(1 / ratio) ? "near" : "met", detail };
+}
+
+/** Examples: "5.5× this load", "55% of this load". Both have the digits of `formatLimitMultiple`. */
+function formatLoadShare(report: HeadlineReport, limit: number): string {
+  const ratio = limit / report.load;
+  if (ratio >= 1) return `${formatLimitMultiple(report, { load: limit })} this load`;
+  const digits = digitsOfLimit(ratio, { digits: report.limitDigits, loads: [1] });
+  return `${formatPercent(roundDown(ratio, digits), { digits })} of this load`;
+}
+
+/** Names the journeys that an overload leaves without a latency. */
+function formatOverloadedJourneys(design: Design, report: HeadlineReport, shown: JourneyHeadline): string {
+  const all = headlineJourneys(report, "latency");
+  const [first, second, ...others] = all.filter((journey) => lacksLatency(report.verdict, journey));
+  if (first === undefined || second === undefined) return journeyLabel(design, shown.id);
+  if (others.length > 0) return others.length + 2 === all.length ? "All journeys" : `${others.length + 2} journeys`;
+  return capitalize(`${journeyPhrase(design, first.id)} and ${journeyPhrase(design, second.id)}`);
 }
 
 function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHeadline): MetricTile {
@@ -173,7 +183,7 @@ function latencyTile(design: Design, report: HeadlineReport, journey: JourneyHea
   }
   const tile = { ...base, ...splitUnit(formatLatency(p99, journey.targets)) };
   const slo = displayedLatencySlo(report, journey.id);
-  if (slo === undefined) return { ...tile, status: "info", detail: ", no SLO" };
+  if (slo === undefined) return { ...tile, status: "info", detail: ", no SLO", caption: subject };
   const description = `${formatSlo(design, slo)}.`;
   if (slo.isNotEvaluated === true) return { ...tile, status: "info", detail: ", SLO not checked", description };
   if (!slo.met && slo.percentile === 99 && p99 <= slo.target) {
@@ -211,16 +221,25 @@ function failureTile(design: Design, report: HeadlineReport): MetricTile | null 
   const total = designOutcome(report.journeys);
   if (worst === null || total === null) return null;
   const value = formatShare(sharesOf(total).failed);
+  const isUniform = formatWorstShare(total) === formatWorstShare(worst.outcome);
   return {
     label: "Failed requests",
     value,
-    unit: formatWorstShare(total) === formatWorstShare(worst.outcome) ? "" : "overall",
+    unit: isUniform ? "" : "overall",
     status: "missed",
     subject: journeyLabel(design, worst.id),
     detail: `, ${formatWorstShare(worst.outcome)}`,
+    ...(isUniform && { caption: describeRest(total) }),
     description: `With all components up, ${describeOutcome(total)}.`,
     metric: { of: "design", figure: "failedFraction" },
   };
+}
+
+/** Describes the requests that don't fail. */
+function describeRest(outcome: JourneyOutcome): string {
+  const { ok, slow } = sharesOf(outcome);
+  if (slow === 0) return ok === 0 ? "None succeed" : "The rest succeed";
+  return ok === 0 ? "The rest are slow" : `Another ${formatShare(slow)} are slow`;
 }
 
 function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: JourneyHeadline): MetricTile {
@@ -248,11 +267,14 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
   }
   const description = `${journeyWithVerb(design, id, "has", "have")} no availability SLO.`;
   // Show whichever cause of failed requests is larger.
-  if (outcome !== null && sharesOf(outcome).failed > 1 - availability)
-    return { ...tile, status: "info", ...named(`Another ${formatOutcome(outcome)}`), description };
+  if (outcome !== null && sharesOf(outcome).failed > 1 - availability) {
+    const caption = `Another ${formatOutcome(outcome)}`;
+    return { ...tile, status: "info", ...named(caption), caption, description };
+  }
   const downtime = formatDowntime(journey);
   const text = availability === 1 ? named("No downtime") : named(`Down ${downtime}/year`, `down ${downtime}/yr`);
-  return { ...tile, status: "info", ...text, description };
+  const caption = availability === 1 ? "No downtime" : `Down ${downtime} a year`;
+  return { ...tile, status: "info", ...text, caption, description };
 }
 
 function costTile(design: Design, report: HeadlineReport): MetricTile {

@@ -20,8 +20,6 @@ export interface MetricTile {
   readonly likelyInFull?: string;
   /** `likelyInFull` under a heading that already says "likely". */
   readonly range?: string;
-  /** The ends of the likely range, as multiples of the value. For availability, 2 means half the failures. */
-  readonly spread?: readonly number[];
   /** "info" means that there's no target to compare the value with. */
   readonly status: "met" | "near" | "missed" | "info";
   /** Set if the SLO is met, even if a problem elsewhere turns `status` into "info". */
@@ -30,6 +28,8 @@ export interface MetricTile {
   readonly subject?: string;
   /** The status line, or the rest of it after `subject`. */
   readonly detail: string;
+  /** Replaces the status line on the tile, if that says more than a glance needs: "Down 2 h a year". */
+  readonly caption?: string;
   /** The status as full sentences. */
   readonly description?: string;
   /** The metric whose formula explains the value. */

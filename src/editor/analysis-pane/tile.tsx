@@ -1,9 +1,8 @@
 import { TriangleAlert } from "lucide-react";
-import { type ComponentProps, type CSSProperties, type ReactElement, Suspense } from "react";
+import { type ComponentProps, type ReactElement, Suspense } from "react";
 import type { MetricTile } from "#src/analysis/metrics/metric-tile.ts";
-import { clamp } from "#src/core/util/numbers.ts";
 import type { PanePage } from "#src/editor/session/pane-pages.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
@@ -20,6 +19,8 @@ export function TileGrid(props: Omit<ComponentProps<"ul">, "className">): ReactE
 
 const statusLabels = { info: "", met: "OK: ", near: "Warning: ", missed: "Failing: " } as const;
 
+const isProblem = (status: MetricTile["status"]): boolean => status === "near" || status === "missed";
+
 interface TileProps {
   readonly tile: MetricTile;
   /** Opens on a click if the value has no formula. */
@@ -30,12 +31,11 @@ interface TileProps {
   readonly onClick?: (() => void) | undefined;
 }
 
-/** One number, with its likely range as a bar. The tooltip and the explanation have the details. */
+/** One number and its caption. The tooltip and the explanation have its likely range and the details. */
 export function Tile({ tile, page, isQuiet = false, onClick }: TileProps): ReactElement {
   const session = useSessionCommands();
-  const { label, value, unit, likely, spread, status, subject = "", detail, description, metric } = tile;
-  const isAlert = !isQuiet && (status === "near" || status === "missed");
-  const isPerJourney = useSession(({ design }) => metric?.of === "journey" && design.journeys.size > 1);
+  const { label, value, unit, likely, exclusion, status, subject = "", detail, description, metric } = tile;
+  const isAlert = !isQuiet && isProblem(status);
   const details = (
     <span className={styles["details"]}>
       <b>{subject + detail}</b> {description} <Suspense>{metric && <Formula metric={metric} />}</Suspense>
@@ -56,19 +56,10 @@ export function Tile({ tile, page, isQuiet = false, onClick }: TileProps): React
             {value}
             {unit === "" ? null : <small> {unit}</small>}
           </span>{" "}
-          {isPerJourney && (
-            <bdi aria-hidden="true" className={styles["journey"]}>
-              {subject}
-            </bdi>
-          )}
-          {tile.exclusion && (
-            <bdi className={styles["journey"]} title={tile.exclusion}>
-              {tile.exclusion}{" "}
-            </bdi>
-          )}
-          {spread && <span className={styles["range"]} style={bandOf(spread)} />}
+          <Caption tile={tile} />
           <VisuallyHidden>
-            {likely} {statusLabels[status]}
+            {" "}
+            {exclusion} {likely} {statusLabels[status]}
           </VisuallyHidden>
           <VisuallyHidden>{subject + detail}</VisuallyHidden>
         </button>
@@ -77,8 +68,21 @@ export function Tile({ tile, page, isQuiet = false, onClick }: TileProps): React
   );
 }
 
-/** Every bar spans 0.1× to 10× of its value on a log scale, so a wider band always means less certainty. */
-function bandOf(spread: readonly number[]): CSSProperties {
-  const [from, to] = spread.map((ratio) => `${50 + 50 * Math.log10(clamp(ratio, 0.1, 10))}%`);
-  return { "--from": from, "--to": to } as CSSProperties;
+/** Screen readers get the whole status line instead. */
+function Caption({ tile }: Pick<TileProps, "tile">): ReactElement {
+  const { status, exclusion, subject, detail } = tile;
+  // A problem with the budget matters more than what the cost leaves out.
+  const caption = tile.caption ?? (isProblem(status) ? undefined : exclusion);
+  return (
+    <span aria-hidden="true" className={styles["caption"]}>
+      {caption === undefined && subject !== undefined ? (
+        <>
+          <bdi>{subject}</bdi>
+          <span>{detail}</span>
+        </>
+      ) : (
+        <bdi>{caption ?? detail}</bdi>
+      )}
+    </span>
+  );
 }

@@ -232,10 +232,7 @@ function withRange(
   const likely = joinNonEmpty([short && `likely ${short}`, chance && `${chance} chance of overload`], "; ");
   const scope = formatChance(overloadChance) ? " The chance is for this journey only, and excludes quotas." : "";
   const description = `${capitalize(likelyInFull)}.${scope} ${tile.description ?? ""}`.trimEnd();
-  const ranged = { ...tile, likely, likelyInFull, range: formatLikely(text, overloadChance, "") ?? "", description };
-  if (range === null || text === null || value === null) return ranged;
-  const spread = range.map((end) => (metric === "availability" ? (1 - value) / (1 - end) : end / value));
-  return { ...ranged, spread };
+  return { ...tile, likely, likelyInFull, range: formatLikely(text, overloadChance, "") ?? "", description };
 }
 
 /** Example: "130/s to 1,200/s". The user's own bounds aren't rounded to two digits. */
