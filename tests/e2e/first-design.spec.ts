@@ -109,7 +109,7 @@ test("drawing 8 components by mouse and reading their metrics and risks takes at
   await input.clickOn(page.getByRole("textbox", { name: "Requests per second" }));
   await input.enter("1k");
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
-  await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
+  await expect(paneSection(page, "Top risks").getByText(/^Relational database outage/)).toBeInViewport();
   await input.clickOn(paneSection(page, "Journeys").getByRole("rowheader").getByRole("button").first());
   await expect(page.getByRole("list", { name: /^Steps of / })).toBeVisible();
   expect(input.actions).toBeLessThanOrEqual(20);

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { waitForBackgroundResults } from "../bench/support/background-results.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { answer, journeyRow, openSection, openTab } from "./support/analysis-pane.ts";
+import { answer, journeyRow, openSection, openTab, topRisks } from "./support/analysis-pane.ts";
 import { addComponent, boxOf, connections, coveredComponents, openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, dropFile, loadSlider, numberIn, openHome, runCommand, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -16,6 +16,7 @@ const loadRate = async (page: Page) => Number((await loadField(page).inputValue(
 interface Input {
   raiseLoad(): Promise<void>;
   activate(button: Locator): Promise<void>;
+  afterApply?(): Promise<void>;
   undo(): Promise<void>;
 }
 
@@ -25,11 +26,13 @@ async function applyEachFix(page: Page, input: Input) {
     await expect(answer(page)).toContainText(/Handles 1,000\sreq\/s\.\s*Relational database is the first limit/);
     await input.raiseLoad();
     await expect(answer(page)).toContainText(`${database} is overloaded.`);
-    await expect(fixes).toHaveCount(3);
+    await expect(fixes).toHaveText([/\+\$[\d,]+\/month · No requests fail/]);
+    if (index > 0) await input.activate(page.getByRole("button", { name: "2 other fixes" }));
     const load = (await loadRate(page)).toLocaleString("en-US");
-    const promised = await numberIn(fixes.nth(index).getByText(/% utilization for Relational database, \+\$/));
+    const promised = await numberIn(fixes.nth(index).getByText(/% utilization for Relational database/));
     await input.activate(fixes.nth(index).getByRole("button", { name: /^Apply/ }));
     await expect(answer(page)).toContainText(`Handles ${load}`);
+    await input.afterApply?.();
     await expect.poll(() => utilization(page, database)).toBe(promised);
     await expect(fixes).toHaveCount(0);
     await expect(page.getByRole("button", { name: "Keep load" })).toBeHidden();
@@ -100,8 +103,8 @@ test("by keyboard, a user overloads a new database and applies each fix", async 
     async activate(button) {
       await tabTo(button, "Tab");
       await page.keyboard.press("Enter");
-      await expect(page.getByRole("tabpanel", { name: "Overview" })).toBeFocused();
     },
+    afterApply: () => expect(page.getByRole("tabpanel", { name: "Overview" })).toBeFocused(),
     undo: () => page.keyboard.press("Control+z"),
   });
   await raiseLoad();
@@ -132,6 +135,45 @@ function markWork(): void {
       });
     }
   };
+}
+
+test("the tiles stay still when the fix arrives, and fit with the top risks", async ({ page }) => {
+  test.slow();
+  // These have the most overloads, and the longest risk titles.
+  for (const path of ["reviewed/shop.line.txt", "reviewed/parcel-tracking.line.txt"]) {
+    await openHome(page);
+    await dropFile(page, "design.line.txt", readFileSync(new URL(`../support/realistic/${path}`, import.meta.url)));
+    await waitForBackgroundResults(page);
+    await expectRisksInView(page);
+    const tileTops = page.evaluate(tileTopsAroundFix);
+    await loadField(page).fill("10x");
+    await loadField(page).press("Enter");
+    const [before, after] = await tileTops;
+    expect(after).toBe(before);
+    await waitForBackgroundResults(page);
+    await expectRisksInView(page);
+  }
+});
+
+async function expectRisksInView(page: Page): Promise<void> {
+  await expect(topRisks(page)).toHaveCount(3);
+  await expect(answer(page)).toBeInViewport({ ratio: 1 });
+  await expect(topRisks(page).last()).toBeInViewport({ ratio: 1 });
+}
+
+/** Runs in the page. Resolves with the tiles' position just before and just after the next fix arrives. */
+function tileTopsAroundFix(): Promise<readonly (number | undefined)[]> {
+  return new Promise((resolve) => {
+    let before: number | undefined;
+    new MutationObserver((_, observer) => {
+      const top = document.querySelector('[aria-label="Key metrics"]')?.getBoundingClientRect().top;
+      if (document.querySelector('[aria-label="Fixes"]') === null) before = top;
+      else if (before !== undefined) {
+        observer.disconnect();
+        resolve([before, top]);
+      }
+    }).observe(document, { subtree: true, childList: true });
+  });
 }
 
 test("editing an overloaded design starts no worker and computes no hidden chart", async ({ page }) => {

@@ -24,7 +24,7 @@ test("only writes reach the payment provider of a web shop, and the guesses can 
   const payments = page.getByRole("group", { name: /^Service to Payment provider/ });
   const database = page.getByRole("group", { name: /^Service to Relational database/ });
   const questions = page.getByRole("region", { name: "Questions" });
-  const heading = questions.getByRole("heading", { level: 3 });
+  const heading = questions.getByRole("heading", { level: 4 }).first();
 
   await test.step("draw the shop and set its rates", async () => {
     await openEmptyDesign(page);
@@ -47,7 +47,7 @@ test("only writes reach the payment provider of a web shop, and the guesses can 
     };
     const before = await layout();
     await loadSlider(page).press("PageUp");
-    await page.getByRole("button", { name: /could change this answer/ }).press("Enter");
+    await page.getByRole("button", { name: /assumptions, \d questions$/ }).press("Enter");
     // The writes take most of the database's capacity, so the hit ratio matters less than that capacity.
     await expect(heading).toHaveText("How many requests can one instance of Relational database handle?");
     await questions.getByRole("button", { name: "What is the hit ratio of Cache?" }).press("Enter");
@@ -71,7 +71,7 @@ test("only writes reach the payment provider of a web shop, and the guesses can 
     await expect(database).toHaveAccessibleName(/224 per second/);
   });
 
-  await test.step("change and confirm a guess, and pin the counts, in All assumptions", async () => {
+  await test.step("change and confirm a guess, and pin the counts, in Assumptions", async () => {
     await openTab(page, "Assumptions");
     const guess = page.getByRole("button", { name: "writes only, guess for Service → Payment provider" });
     await guess.click();
@@ -79,7 +79,7 @@ test("only writes reach the payment provider of a web shop, and the guesses can 
     await expect(payments).toHaveAccessibleName(/every request, 800 per second/);
     await expect(page.getByRole("heading", { name: "Guessed traffic" })).toBeFocused();
     await page.getByRole("button", { name: "Undo: Change guess for Service → Payment provider" }).click();
-    await expectAccessible(page, "All assumptions");
+    await expectAccessible(page, "Assumptions");
     await guess.click();
     await page.getByRole("menuitem", { name: "Confirm guess" }).click();
     await expect(guess).toHaveCount(0);

@@ -117,7 +117,7 @@ test("a user can draw 9 components and read their metrics with only the keyboard
   await expect(page.getByRole("textbox", { name: "Requests per second" })).toBeFocused();
   await enter(page, "1k");
   await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
-  await expect(paneSection(page, "Other risks").getByText(/^Relational database outage/)).toBeInViewport();
+  await expect(paneSection(page, "Top risks").getByText(/^Relational database outage/)).toBeInViewport();
   await page.keyboard.press("Shift+J");
   await expect(page.getByRole("list", { name: /^Steps of / })).toBeVisible();
   await expect(componentNodes(page)).toHaveCount(9);

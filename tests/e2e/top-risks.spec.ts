@@ -7,7 +7,7 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users reads 40k/s -> api -> redis, postgres");
   await page.keyboard.press("Enter");
   const title = "Redis outage overloads PostgreSQL";
-  await paneSection(page, "Other risks").getByRole("button", { name: title }).click();
+  await paneSection(page, "Top risks").getByRole("button", { name: title }).click();
   const spofs = paneSection(page, "Single points of failure");
   const card = paneSection(page, "Risks by severity").getByRole("article", { name: title });
   await expect(card.getByRole("button", { name: title })).toBeFocused();

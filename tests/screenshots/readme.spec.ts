@@ -1,4 +1,4 @@
-import { answer, paneSection } from "../e2e/support/analysis-pane.ts";
+import { answer, topRisks } from "../e2e/support/analysis-pane.ts";
 import { settledBoxOf } from "../e2e/support/canvas.ts";
 import { openTemplate, savedIndicator } from "../e2e/support/editor.ts";
 import { expect, test } from "../e2e/support/test.ts";
@@ -6,7 +6,7 @@ import { saveScreenshot } from "./save-screenshot.ts";
 
 test("README.md", async ({ page }) => {
   await openTemplate(page, "URL shortener");
-  await expect(paneSection(page, "Other risks").getByRole("button").first()).toBeVisible();
+  await expect(topRisks(page).first()).toBeVisible();
   await expect(answer(page)).toContainText("Handles");
   await expect(savedIndicator(page)).toBeVisible();
   await settledBoxOf(page.locator(".react-flow__node-component").first());

@@ -9,10 +9,10 @@ import { unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
-/** A longer title takes more than two lines of the pane. */
-const maxTitleWords = 9;
+/** In words. A longer title takes more than two lines of the pane. */
+const maxTitleLength = 9;
 
-const fits = (title: string): boolean => title.split(/\s/).length <= maxTitleWords;
+const fits = (title: string): boolean => title.split(/\s/).length <= maxTitleLength;
 
 /**
  * Returns the title if it's short. Otherwise, completes the action with the components' names or their count: "Scale

@@ -36,7 +36,6 @@ const lazyViews = {
   risks: preloadableComponent(async () => (await import("./risks/risks-tab.tsx")).RisksTab),
   cost: preloadableComponent(async () => (await import("./cost/cost-tab.tsx")).CostTab),
   assumptions: preloadableComponent(async () => (await import("./assumptions/assumptions-page.tsx")).AssumptionsPage),
-  questions: preloadableComponent(async () => (await import("./questions/questions-page.tsx")).QuestionsPage),
   explanation: preloadableComponent(async () => (await import("./explanation-panel.tsx")).ExplanationPanel),
 };
 

@@ -63,14 +63,17 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
         </h3>
         {count === undefined ? null : <span className={styles["count"]}>{count}</span>}
         {action}
-        <div className={styles["aside"]}>
-          {typeof aside === "string" ? <span className={styles["summary"]}>{aside}</span> : aside}
-        </div>
+        <div className={styles["aside"]}>{typeof aside === "string" ? <AsideText>{aside}</AsideText> : aside}</div>
         {isCollapsible ? <ChevronDown size={14} /> : null}
       </header>
       {isExpanded ? <Suspense>{children}</Suspense> : null}
     </section>
   );
+}
+
+/** Text in a section's header, which is cut off if it doesn't fit. */
+export function AsideText({ children }: { readonly children: string }) {
+  return <span className={styles["summary"]}>{children}</span>;
 }
 
 /** The padded column that contains a tab's sections. */

@@ -3,7 +3,7 @@ const tabs = {
   overview: {
     label: "Overview",
     sections: {
-      "top-risks": "Other risks",
+      "top-risks": "Top risks",
       journeys: "Journeys",
     },
   },
@@ -37,10 +37,11 @@ const tabs = {
       prices: "Prices",
     },
   },
-  questions: { label: "Questions", sections: {} },
   assumptions: {
     label: "Assumptions",
     sections: {
+      questions: "Questions",
+      caveats: "Caveats",
       guesses: "Guessed traffic",
       defaults: "Uncertain inputs",
       "guessed-machines": "Guessed machines",

@@ -119,7 +119,7 @@ function Bounds({ unit, integer, likely, range, onChange }: BoundsProps) {
           onCommit={(high) => onChange([range?.[0] ?? likely, toFileUnit(high, unit)])}
         />
       </div>
-      <p>The likely range of each metric uses these bounds. All assumptions shows which input matters most.</p>
+      <p>The likely range of each metric uses these bounds. The Assumptions page shows which input matters most.</p>
       {range === undefined ? null : (
         <Button size="small" onClick={() => onChange(undefined)}>
           Remove range

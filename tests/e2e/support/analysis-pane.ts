@@ -4,7 +4,7 @@ import { expect } from "./test.ts";
 
 /** Section headings in display order. Some sections, such as "Accepted risks", appear only if they have content. */
 export const sectionsByTab = {
-  Overview: ["Other risks", "Journeys"],
+  Overview: ["Top risks", "Journeys"],
   Performance: ["Limits", "Latency vs. load", "Utilization by component", "Latency percentiles"],
   Risks: [
     "Overloaded components",
@@ -15,7 +15,14 @@ export const sectionsByTab = {
     "Accepted risks",
   ],
   Cost: ["Cost by component", "Cost by journey", "Cost by resource", "Prices"],
-  Assumptions: ["Guessed traffic", "Uncertain inputs", "Auto-sized components", "Capacity estimate"],
+  Assumptions: [
+    "Questions",
+    "Caveats",
+    "Guessed traffic",
+    "Uncertain inputs",
+    "Auto-sized components",
+    "Capacity estimate",
+  ],
 } as const;
 
 export type TabName = keyof typeof sectionsByTab;
@@ -36,7 +43,7 @@ export function analysisTab(page: Page, tab: TabName): Locator {
 }
 
 function panePage(page: Page): Locator {
-  return page.getByRole("region", { name: /^(Assumptions|Questions)$/ });
+  return page.getByRole("region", { name: "Assumptions", exact: true });
 }
 
 /** Leaves the inspector or a page first. Assumptions isn't in the tab strip, so it opens from the command palette. */
@@ -61,6 +68,11 @@ export function paneSection(page: Page, heading: SectionName): Locator {
 /** Returns the sentence that leads Overview. */
 export function answer(page: Page): Locator {
   return page.getByRole("tabpanel", { name: "Overview" }).getByRole("region", { name: "Answer", exact: true });
+}
+
+/** Returns the rows of "Top risks", without the link to all risks. */
+export function topRisks(page: Page): Locator {
+  return paneSection(page, "Top risks").locator("> div").getByRole("button");
 }
 
 export function journeyRow(page: Page, name: string): Locator {

@@ -1,6 +1,6 @@
 // The results of the editor's core tasks. The mouse and keyboard tests reach them in the same order, on one design.
 import type { Locator, Page } from "@playwright/test";
-import { answer, inspectorPane, metricTile, paneSection } from "./analysis-pane.ts";
+import { answer, inspectorPane, metricTile, paneSection, topRisks } from "./analysis-pane.ts";
 import { coveredComponents } from "./canvas.ts";
 import { componentNode, utilization } from "./editor.ts";
 import { expect } from "./test.ts";
@@ -14,10 +14,11 @@ export const journeyField = (page: Page, name: string): Locator =>
 export const inspectorField = (page: Page, name: string): Locator =>
   inspectorPane(page).getByRole("textbox", { name, exact: true });
 export const cacheRiskButton = (page: Page): Locator =>
-  paneSection(page, "Other risks").getByRole("button", { name: cacheRisk });
+  paneSection(page, "Top risks").getByRole("button", { name: cacheRisk });
 export const riskCard = (page: Page): Locator => page.getByRole("article", { name: cacheRisk });
 export const player = (page: Page): Locator => page.getByRole("region", { name: "Simulation", exact: true });
-export const questionsButton = (page: Page): Locator => page.getByRole("button", { name: /could change this answer/ });
+export const questionsButton = (page: Page): Locator =>
+  page.getByRole("button", { name: /assumptions?, \d questions?$/ });
 const cacheQuestion = "What is the hit ratio of Redis?";
 export const hitRatioField = (page: Page): Locator =>
   page.getByRole("form", { name: cacheQuestion }).getByRole("textbox", { name: "Another percentage" });
@@ -29,7 +30,7 @@ export async function openSketch(page: Page): Promise<void> {
   await page.getByRole("textbox", { name: /^Type components/ }).fill(sketch);
   await page.keyboard.press("Enter");
   // This includes loading the editor and starting its workers.
-  await expect(paneSection(page, "Other risks").getByRole("button").first()).toContainText(cacheRisk, {
+  await expect(topRisks(page).first()).toContainText(cacheRisk, {
     timeout: 30_000,
   });
 }

@@ -44,8 +44,8 @@ test(guide, async ({ page }) => {
     await quickAdd(page, quoted("shoppers reads 10k/s"));
     await expect(answer(page)).toContainText(quoted("20% of requests fail and 80% are slow"));
     await expect(componentNode(page, "Shop API")).toContainText(quoted("125%"));
-    await expect(page.getByText(quoted("Move Shop API to 8 vCPUs"), { exact: true })).toBeVisible();
-    await expect(page.getByText("questions could change this answer")).toBeVisible();
+    await expect(page.getByRole("button", { name: quoted("1 other fix") })).toBeVisible();
+    await expect(page.getByRole("button", { name: /assumptions, \d questions$/ })).toBeVisible();
     await expect(savedIndicator(page)).toBeVisible();
     await settledBoxOf(componentNode(page, "Shop API"));
     await saveScreenshot(page, "analysis");

@@ -1,5 +1,5 @@
 import { readCodeBlocks, readText } from "../../docs/pages.ts";
-import { answer, metricTile, openTab, paneSection } from "../../e2e/support/analysis-pane.ts";
+import { answer, metricTile, openTab, paneSection, topRisks } from "../../e2e/support/analysis-pane.ts";
 import { componentNodes, openEmptyDesign, settledBoxOf } from "../../e2e/support/canvas.ts";
 import { captureDownload, componentNode, numberIn, renameDesign, savedIndicator } from "../../e2e/support/editor.ts";
 import { button, quickAdd } from "../../e2e/support/interview.ts";
@@ -24,8 +24,8 @@ test(guide, async ({ page }) => {
     await quickAdd(page, traffic);
     await expect(answer(page)).toContainText(/Stripe is overloaded.*300\sreq\/s, and its quota is 100\sreq\/s/);
     await expect(page.getByRole("button", { name: /^Apply/ }).first()).toBeVisible();
-    await expect(page.getByRole("button", { name: /could change this answer/ })).toBeVisible();
-    await expect(paneSection(page, "Other risks")).toContainText(topRisk);
+    await expect(page.getByRole("button", { name: /assumptions, \d questions?$/ })).toBeVisible();
+    await expect(paneSection(page, "Top risks")).toContainText(topRisk);
     await expect(savedIndicator(page)).toBeVisible();
     await settledBoxOf(componentNode(page, "Stripe"));
     await saveScreenshot(page, "getting-started");
@@ -42,13 +42,13 @@ test(guide, async ({ page }) => {
   await test.step("fix a risk", async () => {
     const availability = await numberIn(metricTile(page, "Availability"));
     const cost = await numberIn(metricTile(page, "Monthly cost"));
-    const risk = paneSection(page, "Other risks").getByRole("button").first();
+    const risk = topRisks(page).first();
     await expect(risk).toContainText(topRisk);
     await risk.click();
     await page.getByRole("article", { name: topRisk }).getByRole("button", { name: "Apply fix" }).click();
     await expect(componentNode(page, "PostgreSQL")).toContainText("standby");
     await openTab(page, "Overview");
-    await expect(paneSection(page, "Other risks")).not.toContainText(topRisk);
+    await expect(paneSection(page, "Top risks")).not.toContainText(topRisk);
     await expect.poll(() => numberIn(metricTile(page, "Availability"))).toBeGreaterThan(availability);
     await expect.poll(() => numberIn(metricTile(page, "Monthly cost"))).toBeGreaterThan(cost);
   });

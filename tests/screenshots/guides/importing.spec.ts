@@ -1,5 +1,5 @@
 import { readCodeBlocks } from "../../docs/pages.ts";
-import { answer, metricTile } from "../../e2e/support/analysis-pane.ts";
+import { answer, metricTile, openTab } from "../../e2e/support/analysis-pane.ts";
 import { componentNodes, openEmptyDesign, settledBoxOf } from "../../e2e/support/canvas.ts";
 import { componentNode, dropFile, renameDesign, savedIndicator } from "../../e2e/support/editor.ts";
 import { button } from "../../e2e/support/interview.ts";
@@ -46,8 +46,9 @@ test(guide, async ({ page }) => {
   });
 
   await test.step("confirm the flow and the capacity", async () => {
-    await expect(answer(page)).toContainText("The flow is guessed");
+    await expect(await openTab(page, "Assumptions")).toContainText("The flow is guessed");
     await button(page, "Confirm the flow as shown").click();
+    await openTab(page, "Overview");
     await expect(answer(page)).toContainText("api is the first limit");
     await answer(page).getByRole("textbox").fill("800");
     await page.keyboard.press("Enter");

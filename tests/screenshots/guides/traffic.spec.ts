@@ -41,7 +41,7 @@ test("traffic.md", async ({ page }) => {
   });
 
   await test.step("answer a question", async () => {
-    await button("1 question could change this answer").click();
+    await page.getByRole("button", { name: /assumptions, 1 question$/ }).click();
     await page.getByRole("radio", { name: /^95%/ }).check();
     await button("Confirm").click();
     await button("Show results").click();

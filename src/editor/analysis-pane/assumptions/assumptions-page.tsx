@@ -8,19 +8,20 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
+import { QuestionsSection } from "../questions/questions-section.tsx";
 import styles from "./assumptions.module.css";
 import { AutoSizedSection } from "./auto-sized-section.tsx";
+import { CaveatsSection } from "./caveats-section.tsx";
 import { focusSectionHeading } from "./focus-section-heading.ts";
 import { GuessList } from "./guess-list.tsx";
 import { MachinesSection } from "./machines-section.tsx";
 import { PricesSection } from "./prices-section.tsx";
-import { TrafficNotices } from "./traffic-notices.tsx";
 import { UncertainInputsSection } from "./uncertain-inputs-section.tsx";
 import { type Assumptions, useAssumptions } from "./use-assumptions.ts";
 
 const CapacityEstimate = lazyComponent(async () => (await import("./capacity-estimate.tsx")).CapacityEstimate);
 
-/** Lists the values that the results depend on but the user didn't set. */
+/** Asks the questions that matter most, and then lists what the results depend on but the user didn't set. */
 export function AssumptionsPage(): ReactElement {
   const session = useSessionCommands();
   const assumptions = useAssumptions();
@@ -28,9 +29,10 @@ export function AssumptionsPage(): ReactElement {
   const hasMetrics = status !== "unavailable";
   return (
     <>
-      <PanePageHeader title="All assumptions" onBack={() => session.showPage("overview")} />
+      <PanePageHeader title="Assumptions" onBack={() => session.showPage("overview")} />
       <TabBody>
-        <PaneNote>Plimsoll fills in the values that you haven't set. Change the ones that you know.</PaneNote>
+        <QuestionsSection />
+        <CaveatsSection {...assumptions} />
         <GuessesSection {...assumptions} />
         {hasMetrics ? <UncertainInputsSection {...assumptions} /> : null}
         <MachinesSection {...assumptions} />
@@ -53,7 +55,6 @@ function GuessesSection({ design, guesses }: Assumptions) {
     <PaneSection id="guesses" count={guesses.length}>
       {guesses.length === 0 && !isInferenceOff ? <PaneNote>No values are guessed.</PaneNote> : null}
       <GuessList guesses={guesses.filter((guess) => !isMinor(guess))} />
-      <TrafficNotices level="hint" />
       {settings.length === 0 ? null : (
         <PaneDetails summary={`Presets, traits, and component settings (${settings.length})`}>
           <GuessList guesses={settings} />

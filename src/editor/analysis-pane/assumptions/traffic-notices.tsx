@@ -1,31 +1,49 @@
-import { useDeferredValue, useMemo } from "react";
+import { useDeferredValue } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/analysis/assumptions/traffic-warnings.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useDesign, useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 
-/** Shows the failed traffic checks of one level. Warnings after the first are folded, to keep the results in view. */
-export function TrafficNotices({ level }: Pick<TrafficWarning, "level">) {
+/** These checks find traffic that the results leave out, so they show on Overview. The others are caveats. */
+const missingTrafficChecks: readonly TrafficWarning["check"][] = [
+  "dead-end",
+  "unreached",
+  "reversed-consumer",
+  "unmet-rate",
+];
+
+export function isMissingTraffic({ check }: TrafficWarning): boolean {
+  return missingTrafficChecks.includes(check);
+}
+
+/** Overview has two readers of each design's warnings. */
+export const trafficWarningsOf = memoize(trafficWarnings);
+
+/** Warnings after the first are folded, to keep the results in view. */
+export function MissingTraffic() {
   const design = useDeferredValue(useDesign());
-  const [first, ...others] = useMemo(
-    () => trafficWarnings(design).filter((warning) => warning.level === level),
-    [design, level],
-  );
+  const [first, ...others] = trafficWarningsOf(design).filter(isMissingTraffic);
   if (first === undefined) return null;
-  if (level === "hint") return <PaneNote>{`${first.message} ${first.fix}.`}</PaneNote>;
   return (
     <>
       <Notice {...first} />
       {others.length === 0 ? null : (
         <PaneDetails summary={formatQuantity(others.length, "more traffic warning")}>
-          {others.map((warning) => (
-            <Notice key={[warning.check, ...warning.nodes, ...warning.edges].join()} {...warning} />
-          ))}
+          <TrafficNotices warnings={others} />
         </PaneDetails>
       )}
     </>
   );
+}
+
+export function TrafficNotices({ warnings }: { readonly warnings: readonly TrafficWarning[] }) {
+  return warnings.map((warning) => {
+    const { check, nodes, edges, level, message, fix } = warning;
+    const key = [check, ...nodes, ...edges].join();
+    return level === "hint" ? <PaneNote key={key}>{`${message} ${fix}.`}</PaneNote> : <Notice key={key} {...warning} />;
+  });
 }
 
 function Notice({ check, edges, message, fix, apply }: TrafficWarning) {
@@ -42,7 +60,7 @@ function Notice({ check, edges, message, fix, apply }: TrafficWarning) {
           <PaneLink
             onClick={({ currentTarget }) => {
               // The fix removes this button.
-              currentTarget.closest<HTMLElement>("[role=tabpanel]")?.focus();
+              currentTarget.closest<HTMLElement>("[tabindex]")?.focus();
               session.runOrNotify(fix, apply, null);
             }}
           >

@@ -28,7 +28,7 @@ const shop = JSON.stringify({
 
 test("a default value shows its range, can be set in place, and has its effect in the Risks tab", async () => {
   const { utilization } = await renderEditor(parseDesign(shop), { analyses: ["likely"] });
-  await click("button", /All assumptions/);
+  await click("button", /^\d+ assumptions?/);
   const field = await find("textbox", /^Redis hit rat/);
   const row = field.closest("li");
   await waitFor(() => expect(row).toHaveTextContent(/Likely \d+% to \d+%\. Mainly affects max throughput/));

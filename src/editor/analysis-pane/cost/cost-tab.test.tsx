@@ -7,7 +7,7 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 
 test("a small sketch names its machines, and a commitment discount shows in the arithmetic", async () => {
   await renderEditor(sketchFrom("users 10k/day -> alb: 50 KB responses\nalb -> api -> postgres, s3"));
-  await click("button", /All assumptions/);
+  await click("button", /^\d+ assumptions?/);
   await expectText(await find("region", "Assumptions"), "db.t3.micro");
   await click("button", "Back");
   await click("tab", "Cost");

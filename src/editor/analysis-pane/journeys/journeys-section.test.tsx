@@ -105,7 +105,7 @@ cart service -> cart postgres
 order service -> order postgres`;
   await renderEditor(sketchFrom(sketch));
   await click("button", new RegExp(`^p99 of ${name} service`));
-  const risks = await find("region", /^Other risks/);
+  const risks = await find("region", /^Top risks/);
   await expectText(risks, new RegExp(`${name} Postgres`));
   expect(risks).not.toHaveTextContent(name === "Cart" ? "Order Postgres" : "Cart Postgres");
 });

@@ -8,7 +8,6 @@ import {
   type TrafficLine,
   trafficTableOf,
 } from "#src/analysis/paths/traffic-table.ts";
-import { totalPerSecondOf, totalsOf } from "#src/core/design/commands/client-totals.ts";
 import { namesIn, unusedName } from "#src/core/design/names.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
@@ -120,21 +119,13 @@ export function JourneysSection(): ReactElement {
 }
 
 function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
-  const design = useDesign();
   const isAtPeak = useSession(({ load }) => load === 1);
   const isSimulating = useIsSimulating();
   if (isSimulating && clients.some(({ lines }) => lines.some(isPartOfJourney)))
     return <PaneNote>A simulation has no p99 per service. To measure a row, open it and give it a name.</PaneNote>;
-  if (!isAtPeak) {
-    const peak = formatRateOf(sumBy(clients, ({ totalPerSecond }) => totalPerSecond));
-    return <PaneNote>Rates are at the peak load of {peak}. Latencies are at the load on the slider.</PaneNote>;
-  }
-  const cellsOf = ({ lines }: ClientTraffic) => lines.flatMap(({ cells }) => Object.values(cells));
-  const [guessed, ...others] = clients.filter((client) => cellsOf(client).some(({ isGuess }) => isGuess));
-  if (guessed === undefined) return null;
-  const perSecond = sumBy(totalsOf(design, guessed.source), totalPerSecondOf) || guessed.totalPerSecond;
-  const total = others.length === 0 ? formatRateOf(perSecond) : "their client's total";
-  return <PaneNote>Dashed rates are guesses. They share what is left of {total}.</PaneNote>;
+  if (isAtPeak) return null;
+  const peak = formatRateOf(sumBy(clients, ({ totalPerSecond }) => totalPerSecond));
+  return <PaneNote>Rates are at the peak load of {peak}. Latencies are at the load on the slider.</PaneNote>;
 }
 
 /** The Journeys section of a design without journeys. It asks for a request rate, or first for a client. */

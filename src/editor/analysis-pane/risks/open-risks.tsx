@@ -201,14 +201,7 @@ function RiskGroup({ entry }: { readonly entry: RiskEntry }) {
   const summary = summarizeRisk(entry);
   return (
     <li>
-      <RiskRow
-        severity={entry.severity}
-        title={entry.title}
-        assumption={entry.assumption}
-        summary={summary}
-        isExpanded={isOpen}
-        onClick={onClick}
-      />
+      <RiskRow severity={entry.severity} title={entry.title} summary={summary} isExpanded={isOpen} onClick={onClick} />
       {isOpen && entry.sharedFix ? <SharedFix entry={entry} fix={entry.sharedFix} /> : null}
       {isOpen ? <RiskList risks={members} /> : null}
     </li>
@@ -239,13 +232,7 @@ const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Merge
       {isExpanded ? (
         <RiskCard risk={risk} onCollapse={onToggle} />
       ) : (
-        <RiskRow
-          severity={risk.severity}
-          title={risk.title}
-          assumption={risk.assumption}
-          summary={summarizeRisk(risk)}
-          onClick={onToggle}
-        />
+        <RiskRow severity={risk.severity} title={risk.title} summary={summarizeRisk(risk)} onClick={onToggle} />
       )}
     </li>
   );

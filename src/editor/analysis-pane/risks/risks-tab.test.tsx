@@ -46,11 +46,12 @@ test("the top risks say that they're computing until the first analysis arrives"
 test("lists the problems that Hachyderm's operators reported, by severity", async () => {
   await renderEditor(parseDesign(readFileSync("tests/models/real-systems/hachyderm-2022.plimsoll.json", "utf8")));
   await waitFor(() => {
-    const topRisks = within(screen.getByRole("region", { name: "Other risks" })).getAllByRole("button");
+    const [all, ...topRisks] = within(screen.getByRole("region", { name: "Top risks" })).getAllByRole("button");
+    expect(all).toHaveTextContent("All 11");
     expect(topRisks[0]).toHaveTextContent(/^High nginx on Alice outage .* 53%/);
-    expect(topRisks).toHaveLength(2);
+    expect(topRisks).toHaveLength(3);
   });
-  await click("tab", /^Risks/);
+  await click("button", "All 11 risks");
   await expectText(await openSection("Single points of failure"), "Alice, one used server");
   const others = await find("region", "Risks by severity");
   await waitFor(() => expect(within(others).getAllByRole("listitem")).toHaveLength(11));

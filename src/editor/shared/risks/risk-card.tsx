@@ -69,6 +69,9 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
         )}
         {isAccepting ? <RiskAcceptForm risk={risk} onAccepted={onResolved} onCancel={cancelAccepting} /> : null}
       </div>
+      {risk.assumption === undefined ? null : (
+        <p className={styles["note"]}>This risk depends on {isolateRtl(risk.assumption)}.</p>
+      )}
       <RiskMissingSettings missing={risk.missing} />
       <RiskDisclosure title="Evidence and response">
         <RiskDetails risk={risk} />

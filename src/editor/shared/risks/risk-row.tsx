@@ -7,15 +7,13 @@ import { SeverityBadge } from "./severity-badge.tsx";
 interface RiskRowProps {
   readonly severity: Severity;
   readonly title: string;
-  /** The default or guess that the risk depends on. */
-  readonly assumption?: string | undefined;
   /** The second line. A row with one expands in place, and a row without one is a link. */
   readonly summary?: string;
   readonly isExpanded?: boolean;
   readonly onClick: () => void;
 }
 
-export function RiskRow({ severity, title, assumption, summary, isExpanded = false, onClick }: RiskRowProps) {
+export function RiskRow({ severity, title, summary, isExpanded = false, onClick }: RiskRowProps) {
   return (
     <button
       type="button"
@@ -23,18 +21,7 @@ export function RiskRow({ severity, title, assumption, summary, isExpanded = fal
       aria-expanded={summary === undefined ? undefined : isExpanded}
       onClick={onClick}
     >
-      <SeverityBadge severity={severity} />{" "}
-      <span className={styles["title"]}>
-        {isolateRtl(title)}
-        {assumption === undefined ? null : (
-          <>
-            {" "}
-            <span className={styles["assumed"]} title={`This depends on ${assumption}.`}>
-              assumed
-            </span>
-          </>
-        )}
-      </span>
+      <SeverityBadge severity={severity} /> <span className={styles["title"]}>{isolateRtl(title)}</span>
       {summary === undefined ? null : (
         <>
           <span className={styles["summary"]}> {isolateRtl(summary)}</span>

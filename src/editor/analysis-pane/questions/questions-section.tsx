@@ -1,11 +1,10 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
-import { PanePageHeader } from "#src/editor/shared/pane-page-header.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { PaneLink } from "../pane-text.tsx";
+import { PaneSection } from "../pane-section.tsx";
 import { PaneAnswer } from "./pane-answer.tsx";
 import { newRound, type Round } from "./question-round.ts";
 import styles from "./questions.module.css";
@@ -18,16 +17,18 @@ const emptyTitles = {
   current: "No more questions",
 };
 
-export function QuestionsPage(): ReactElement {
+export function QuestionsSection(): ReactElement {
   const session = useSessionCommands();
   const [round, setRound] = useState(newRound);
   const { doneCount, remaining, hasMore, status } = useQuestions(round);
   const isJustAnswered = useSession(({ modelRevision }) => modelRevision === round.answeredRevision);
   const [question, ...next] = remaining;
   const heading = useRef<HTMLHeadingElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another question removes the focused control.
+  const shownId = useRef(question?.id);
+  // Another question removes the focused control.
   useEffect(() => {
-    if (document.activeElement === document.body) heading.current?.focus();
+    if (shownId.current !== question?.id && document.activeElement === document.body) heading.current?.focus();
+    shownId.current = question?.id;
   }, [question?.id]);
   const update = (change: Partial<Round>): void => setRound({ ...round, ...change });
   const leave = (left: Question, change: Partial<Round>): void =>
@@ -37,24 +38,26 @@ export function QuestionsPage(): ReactElement {
   const hasNone = status === "current" && round === newRound;
   const emptyTitle = hasNone ? "Plimsoll checked its guesses and has no questions" : emptyTitles[status];
   return (
-    <>
-      <PanePageHeader
-        title="Questions"
-        aside={question && `${doneCount + 1} of ${doneCount + remaining.length}`}
-        onBack={showOverview}
-      />
-      <div className={styles["page"]} data-stale={status === "pending" && !isJustAnswered}>
-        <h3 ref={heading} tabIndex={-1} aria-live="polite">
+    <PaneSection id="questions" aside={question && `${doneCount + 1} of ${doneCount + remaining.length}`}>
+      <div className={styles["round"]} data-stale={status === "pending" && !isJustAnswered}>
+        <h4
+          ref={heading}
+          className={styles["title"]}
+          data-empty={question === undefined}
+          tabIndex={-1}
+          aria-live="polite"
+        >
           {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitle))}
-        </h3>
-        {question === undefined ? (
+        </h4>
+        {question === undefined && round !== newRound && (
           <div className={styles["actions"]}>
             <Button variant="primary" onClick={showOverview}>
               Show results
             </Button>
             {offersMore && <Button onClick={() => update({ done: [] })}>More questions</Button>}
           </div>
-        ) : (
+        )}
+        {question !== undefined && (
           <PaneAnswer
             key={question.id}
             question={question}
@@ -74,8 +77,7 @@ export function QuestionsPage(): ReactElement {
             ))}
           </section>
         )}
-        <PaneLink onClick={() => session.showPage("assumptions")}>All assumptions</PaneLink>
       </div>
-    </>
+    </PaneSection>
   );
 }
