@@ -192,7 +192,7 @@ describe("services that nothing calls", () => {
 
   it("are named in the headline after the flow is confirmed", () => {
     const confirmed = confirmFlow(type(entered, "gateway -> cart"));
-    expect(formatLead(confirmed, solve(confirmed).report)).toMatch(/^Handles .* No traffic reaches tax\.$/);
+    expect(formatLead(confirmed, solve(confirmed).report)).toMatch(/^No traffic reaches tax\. Handles /);
   });
 });
 

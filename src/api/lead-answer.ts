@@ -1,7 +1,6 @@
 import { describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
-import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Analysis } from "./types.ts";
@@ -13,6 +12,6 @@ export function leadAnswer(
 ): Omit<Analysis["answer"], "edits"> {
   const fixes = found.map((fix) => `${fix.title}: ${describeLeadFix(fix)}. ${fix.note}`.trimEnd());
   const isFlowGuessed = guessedFlowOf(state.design, shown).caveat !== null;
-  const text = [formatLead(state.design, shown), ...answerCaveats(state.design, shown)].join(" ");
+  const text = formatLeadWithCaveats(state.design, shown);
   return { text, fixes, ...(isFlowGuessed && { isFlowGuessed }) };
 }

@@ -25,7 +25,7 @@ function expectOneScreen(output: string): void {
 
 test.each(sampleOf(realisticDesigns, 9))("$id fits one screen, also if overloaded", async ({ text, fileName }) => {
   const overloaded = await run(text, { load: 50 }, fileName);
-  expect(overloaded).toMatch(/^.* at 50× peak load\n.* is overloaded(, so .+ SLOs?)?\./);
+  expect(overloaded).toMatch(/^.* at 50× peak load\n\S+ of requests fail\.\n\nOverloaded +Demand +Capacity\n/);
   for (const output of [overloaded, await run(text, {}, fileName)]) {
     expectOneScreen(output);
     expect(output).toMatch(/\nJourney .*\n(.+\n)+\nBusiest components.*\n(.+\n){5}\nUse --all for /);
@@ -35,7 +35,7 @@ test.each(sampleOf(realisticDesigns, 9))("$id fits one screen, also if overloade
 test("the summary, --all, and --json give the same answer and fixes", async () => {
   const sketch = "users 60k/s -> lb -> api -> Orders DB";
   const { answer } = JSON.parse(await run(sketch, { json: true }));
-  expect(answer.text).toMatch(/^Orders DB is overloaded\. It gets 60,000 req\/s/);
+  expect(answer.text).toMatch(/^64% of requests fail\. Orders DB is overloaded: it gets 60,000\/s/);
   expect(answer.fixes[0]).toMatch(/% utilization for .+, \+\$/);
   for (const all of [false, true]) {
     const output = (await run(sketch, { all })).replace(/\s+/g, " ");
@@ -64,7 +64,7 @@ test.each(["x", "注", "\u001b"])("keeps the failure and counts what it omits if
   });
   const output = await run(file, {}, "a.json");
   expectOneScreen(output);
-  expect(output).toMatch(/\nDB .*… is overloaded\. It gets 75,000/);
+  expect(output).toMatch(/fail\. DB .*… is overloaded: it gets 75,000/);
   const shownWarnings = /\nWarnings\n(.+\n)+/.exec(output)?.[0].match(/^ {2}\S/gm) ?? [];
   const shownJourneys = output.match(/none set$/gm) ?? [];
   expect(Math.min(shownWarnings.length, shownJourneys.length)).toBeGreaterThan(0);

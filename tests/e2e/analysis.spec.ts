@@ -43,7 +43,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {
-    await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at about 70,000/u);
+    await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at 1\.8× this load/u);
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
     // The latency SLO is missed just before saturation.
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*1\.8× this load/);
@@ -76,7 +76,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*Overloaded at [\d.]+×/);
     await expect(metricTile(page, "p99 latency")).toContainText("Overloaded");
-    await expect(answer(page)).toContainText(/Redirect API is overloaded, so .+ SLOs?\./);
+    await expect(answer(page)).toContainText(/requests fail\..*Redirect API/);
     await expect(metricTile(page, "Failed requests")).toContainText(/[1-9][\d.]*%/);
     await openSection(page, "Utilization by component");
     const scaleButton = page.getByRole("tabpanel", { name: "Performance" }).getByRole("button", {

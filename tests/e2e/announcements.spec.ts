@@ -22,8 +22,8 @@ test("screen readers announce each move of a component and a new answer, but not
   await expect.poll(async () => (await readAnnouncements(page)).slice(5).join(" ")).toMatch(/Saved in this browser/);
 
   await loadSlider(page).press("PageUp");
-  const overloads = async () => (await readAnnouncements(page)).filter((text) => text.includes("is overloaded"));
-  await expect.poll(overloads).toEqual([expect.stringMatching(/^Redirect API is overloaded, so .+ SLOs?\. It gets/)]);
+  const overloads = async () => (await readAnnouncements(page)).filter((text) => text.includes("requests fail"));
+  await expect.poll(overloads).toEqual([expect.stringMatching(/^[\d.]+% of requests fail\..*Redirect API/)]);
 });
 
 /** Records every text change in a live region, which a screen reader would announce. */

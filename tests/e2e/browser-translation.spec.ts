@@ -11,7 +11,7 @@ test("browser translation leaves metrics correct and breaks no pane", async ({ p
   for (const key of ["End", "Home", "ArrowRight", "PageUp", "PageDown", "End"]) await page.keyboard.press(key);
   const load = await currentLoad(page);
   expect(load).toBe(100);
-  await expect(answer(page).getByRole("heading")).toHaveText(/^‹[^‹]+ is overloaded, so [^‹]+ SLOs?\.›$/);
+  await expect(answer(page).getByRole("heading")).toHaveText(/^‹[\d.]+% of requests fail\.›$/);
   await page.keyboard.press("Home");
   await expect(answer(page).getByRole("heading")).toHaveText(/^‹Handles 3,820\sreq\/s[^‹]*$/u);
   await expect(page.getByText("Redirect API", { exact: true }).first()).toBeVisible();

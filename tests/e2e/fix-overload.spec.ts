@@ -25,7 +25,7 @@ async function applyEachFix(page: Page, input: Input) {
   for (const index of [0, 1, 2]) {
     await expect(answer(page)).toContainText(/Handles 1,000\sreq\/s\.\s*Relational database is the first limit/);
     await input.raiseLoad();
-    await expect(answer(page)).toContainText(`${database} is overloaded.`);
+    await expect(answer(page)).toContainText(`${database} is overloaded:`);
     await expect(fixes).toHaveText([/\+\$[\d,]+\/month · No requests fail/]);
     if (index > 0) await input.activate(page.getByRole("button", { name: "2 other fixes" }));
     const load = (await loadRate(page)).toLocaleString("en-US");
@@ -190,7 +190,7 @@ test("editing an overloaded design starts no worker and computes no hidden chart
   for (const rate of [950, 850]) {
     await page.getByLabel("Rate of Members: reads", { exact: true }).fill(String(rate));
     await page.keyboard.press("Enter");
-    await expect(answer(page)).toContainText(`It gets ${rate + 40}`);
+    await expect(answer(page)).toContainText(`gets ${rate + 40}/s`);
     await waitForBackgroundResults(page);
     await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
     await expect(componentNode(page, "NGINX").locator("[data-step-numbers]")).toContainText(String(rate));

@@ -122,7 +122,7 @@ test("a report and a custom question open from files, and a corrupt recording is
     for (const text of [html, markdown])
       expect(text).toMatch(/Scope \d of \d · Estimates.*Next steps.*Reference design/s);
     for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
-      expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at about 70,000/);
+      expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at 1\.8× this load/);
     expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
     await page.keyboard.press("Escape");
     await dropFile(page, "Short links.html", html);

@@ -39,7 +39,8 @@ test("dragging the load slider updates metrics and shows overload", async ({ pag
   await expect(bottleneck).toHaveAccessibleName(/overloaded/u);
   await expect(latency).toContainText("Overloaded");
   // Redirect API saturates first, but every journey passes the gateway, so it fails the most requests.
-  await expect(page.getByText(/Edge gateway is overloaded/).first()).toBeVisible();
+  const overloads = page.getByRole("region", { name: "Answer" }).getByRole("rowheader");
+  await expect(overloads).toContainText(["Edge gateway", "Redirect API"]);
 
   for (let offset = 80; offset >= -80; offset -= 8) await page.mouse.move(x + offset, y);
   await page.mouse.up();

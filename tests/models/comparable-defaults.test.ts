@@ -108,5 +108,5 @@ order service -> orders db, payment service`);
 
 test("leads with a met SLO if only a default quota is exceeded in the background", () => {
   const design = sketchFrom("users writes 20/s, p99 < 800ms -> api -> sqs -> worker -> ses");
-  expect(leadSentence(design, reportOf(design)).title).toMatch(/^Meets its SLO at 20\sreq\/s, but .*SES exceeds/);
+  expect(leadSentence(design, reportOf(design)).title).toBe("Meets its SLO, but exceeds a default quota.");
 });

@@ -66,7 +66,7 @@ describe("displayed utilization", () => {
     const { design, report } = analyzeSketch(
       "users writes 300/s -> api -> stripe\napi -> sqs -> worker x1 (capacity 10/s)",
     );
-    expect(formatLead(design, report)).toMatch(/^Stripe is overloaded.*Worker saturates first/);
+    expect(formatLead(design, report)).toMatch(/Overloaded: Stripe, .*; Worker, /);
   });
 
   it("counts whole partitions in the instances that a consumer needs", () => {

@@ -82,10 +82,10 @@ describe("a read that asks every shard", () => {
     expect(risk?.impact).toMatch(/would rise from [\d,]+\squeries\/s to [\d,]+\squeries\/s/);
   });
 
-  it("quotes one demand in requests if it overloads the database, and calls the other queries", () => {
+  it("quotes one demand in requests if it overloads the database", () => {
     const { design, report } = posts("8 shards", "journey Browse: reads Post by title 80000/s");
     const lead = formatLead(design, report);
-    expect(lead).toMatch(/It gets 80,400\sreq\/s.* 643,000\squeries\/s.*\squeries\/s per instance/);
+    expect(lead).toMatch(/it gets 80,400\/s and handles 32,000/);
     const risk = report.risks.find(({ rule, at }) => rule === "structure.saturated" && at[0] === "posts-db");
     expect(risk?.impact).toMatch(/^Demand is 80,400\sreq\/s/);
   });

@@ -5,7 +5,7 @@ import { answerQuestion } from "#src/analysis/advice/questions/answer-question.t
 import { summarizeCompletion } from "#src/analysis/metrics/simulation/completion-rate.ts";
 import { describeTotals } from "#src/analysis/metrics/simulation/describe-totals.ts";
 import { planDesignRun, reportDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
@@ -51,7 +51,9 @@ describe("a consumer that sends 72 calls/s to a quota of 50", () => {
     const { report } = solve(design);
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
     expect(itemById(report.nodes, "worker")?.backlog?.deadLettersPerSecond).toBe(0);
-    expect(formatLead(design, report)).toMatch(/The backlog for Worker grows by 22\smessages\/s, because Google Maps/);
+    expect(formatLeadWithCaveats(design, report)).toMatch(
+      /The backlog for Worker grows by 22\smessages\/s, because Google Maps/,
+    );
     expect(solve(design, 0.98 * Number(report.maxLoad)).report.verdict.overloaded).toBe(false);
     const simulated = simulate(design, 160);
     expectNear(itemById(simulated.nodes, "google-maps")?.arrivalsPerSecond, 72);

@@ -4,9 +4,12 @@ import { loadsAt, prepareAnalysis, reportAt } from "#src/analysis/compile/analyz
 import { hasSteadyState } from "#src/analysis/compile/results/slo-verdict.ts";
 import { maxThroughputOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { describeNodeLoad } from "#src/analysis/metrics/text/node-load-text.ts";
 import { shortVerdict } from "#src/analysis/metrics/text/short-verdict.ts";
 import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
+import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { answerBlocks } from "#src/io/report/sections/verdict.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -57,7 +60,7 @@ it.each([
     single("service", serves(12, 1, { queueLimit: 10 })),
     "Fail",
     true,
-    /^it is overloaded/,
+    / it is overloaded/,
   ],
   ["a quota as high as the default capacity", "users writes 12k/s -> fcm", "Fail", true, /its quota is 10,000/],
   ["a quota in other units", "users writes 100/s -> dynamodb 25 wcu", "Fail", true, /its quota of 25 WCU allows 25/],
@@ -91,7 +94,13 @@ it.each([
     false,
     /^Requests fail/,
   ],
-  ["a capacity behind a gateway timeout", "users 50k/s -> alb -> api x1", "Fail", true, /^API is overloaded/],
+  [
+    "a capacity behind a gateway timeout",
+    "users 50k/s -> alb -> api x1",
+    "Fail",
+    true,
+    /^All requests fail\. API is overloaded/,
+  ],
 ])("shows one verdict and no check mark if traffic exceeds %s", (_, source, label, overloaded, text) => {
   const { report, banner, tiles, hasOverloadedCard } = viewsOf(
     typeof source === "string" ? sketchFrom(source) : source,
@@ -248,35 +257,33 @@ describe("a timeout below every capacity limit", () => {
   });
 });
 
+function answerTo(text: string): string {
+  const { design, report } = solveWithoutRisks(sketchFrom(text), {});
+  return formatLeadWithCaveats(design, report);
+}
+
 it("names the timeout that turns a small overload into a total failure", () => {
-  const detailOf = (options: string) =>
-    viewsOf(sketchFrom(`users 1350/s -> api -> elasticsearch${options}`)).lead.detail;
-  expect(detailOf(": timeout 2s")).toMatch(/API to Elasticsearch time out after 2\ss, so even .* fail\. Overall/);
-  expect(detailOf(": timeout 2s, 2 retries")).toContain("and retries add load");
-  expect(detailOf("")).not.toContain("time out");
+  const sketch = "users 1350/s -> api -> elasticsearch";
+  expect(answerTo(`${sketch}: timeout 2s`)).toMatch(/API to Elasticsearch time out after 2\ss, so even .* fail\.$/);
+  expect(answerTo(sketch)).not.toContain("time out");
 });
 
 it("doesn't blame an overload's failures on a rare timeout elsewhere", () => {
-  const { lead } = viewsOf(sketchFrom("users 5000/s -> api x2\napi -> stripe: 1%, timeout 1s"));
-  expect(lead.detail).toMatch(/20% of requests fail and 80% are slow/);
-  expect(lead.detail).not.toContain("time out");
+  const answer = answerTo("users 5000/s -> api x2\napi -> stripe: 1%, timeout 1s");
+  expect(answer).toMatch(/^20% of requests fail\./);
+  expect(answer).not.toContain("time out");
 });
 
 it("names the timeout of the worst overload, if an earlier one also times requests out", () => {
-  const text = "users 9000/s -> alb -> api x1\napi -> backend x1 100/s each: timeout 500ms";
-  const { lead } = viewsOf(sketchFrom(text));
-  expect(lead.title).toBe("Backend is overloaded.");
-  expect(lead.detail).toMatch(/Calls from API to Backend time out after 500\sms/);
-});
-
-it("says that neither of two overloads is first if they saturate together", () => {
-  const { lead } = viewsOf(sketchFrom("users 3000/s -> api x1\nstaff 6000/s -> backend x2"));
-  expect(lead.caveat).toContain("Also overloaded: API.");
-  expect(lead.caveat).not.toContain("saturates first");
+  const answer = answerTo("users 9000/s -> alb -> api x1\napi -> backend x1 100/s each: timeout 500ms");
+  expect(answer).toMatch(/Overloaded: Backend, .* Calls from API to Backend time out after 500\sms/);
 });
 
 it("says that a capacity is that of the busiest instance if the load is uneven", () => {
-  const detailOf = (router: string) => viewsOf(sketchFrom(`users 30000/s -> ${router} -> api x8`)).lead.detail;
+  const detailOf = (router: string) => {
+    const { nodes } = viewsOf(sketchFrom(`users 30000/s -> ${router} -> api x8`)).report;
+    return nodes.filter(({ id }) => id === "api").map(describeNodeLoad)[0];
+  };
   expect(detailOf("lb (policy: hash)")).toContain(
     "before its busiest instance saturates, or 16,000 with all of them busy.",
   );

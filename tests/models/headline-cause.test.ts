@@ -28,14 +28,12 @@ test("a timeout fails every request that reaches a backlog", () => {
 test("consumers fail no requests, and rank by backlog growth", () => {
   const { design, report } = solveText(`${api} ~> sqs -> major (worker) x1 500 rps each
     admins writes 100/s -> kafka -> minor (worker) x1 10 rps each`);
-  expect(formatLead(design, report)).toMatch(
-    /^Major is overloaded\. .* This fails no requests\. Also overloaded: Minor/,
-  );
+  expect(formatLead(design, report)).toMatch(/^The backlog grows by 590\smessages\/s\. Overloaded: Major, .*; Minor, /);
 });
 
 test.each([
   ["a default quota", "mailer (worker) x50 -> ses", /^Misses its SLO, and Amazon SES is overloaded\. p99 latency /],
-  ["a capacity that the user set", "mailer (worker) x1 10 rps each", /^Mailer is overloaded\./],
+  ["a capacity that the user set", "mailer (worker) x1 10 rps each", /^The backlog .* Mailer is overloaded:/],
 ])("ranks a missed SLO against an unrelated overload of %s", (_, consumer, lead) => {
   const { design, report } = solveText(`users writes 20/s p99 < 5ms -> api x2 ~> sqs -> ${consumer}`);
   expect(formatLead(design, report)).toMatch(lead);
@@ -44,7 +42,7 @@ test.each([
 test("an overload misses an availability SLO without lowering the displayed availability", () => {
   const { design, report } = solveText(`journey Buy: 5000/s 99% availability { users -> ${service("api", 4000)} }`);
   const { verdict, journeys } = report;
-  expect(formatLead(design, report)).toMatch(/^API is overloaded, so Buy misses its SLO\./);
+  expect(formatLead(design, report)).toMatch(/^20% of requests fail\. API is overloaded:/);
   expect(verdict.slos).toMatchObject([{ actual: 0, met: false }]);
   expect(verdict.slos.map((slo) => formatSlo(design, slo))).toEqual([
     "availability of Buy misses its SLO because 20% of requests fail and 80% are slow",
@@ -61,10 +59,11 @@ test("an overload isn't blamed for an SLO that outages alone miss", () => {
   const { design, report } = solveText(
     `journey Buy: 5000/s 99.9999% availability { users -> ${service("api", 4000)} }`,
   );
-  expect(formatLead(design, report)).toMatch(/^API is overloaded\. /);
+  const reasons = report.verdict.slos.map((slo) => formatSlo(design, slo));
+  expect(reasons).toEqual([expect.stringMatching(/ is 99\.\d+% \(SLO: 99\.9999%\)$/)]);
 });
 
 test("a load within rounding error of the capacity has unbounded latency", () => {
   const { design, report } = solveWithoutRisks(sketchFrom("users 4000/s p99 < 1s -> api x2"), { load: 1 - 1e-14 });
-  expect(formatLead(design, report)).toMatch(/^API is overloaded, so .* all requests are slow\./);
+  expect(formatLead(design, report)).toMatch(/^All requests are slow\. API is overloaded:/);
 });

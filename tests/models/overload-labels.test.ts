@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import { placementTable } from "#src/io/report/tables/placement-table.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -14,9 +14,11 @@ const sharedIndex = (readsPerSecond: number): string => `agents reads ${readsPer
 const behindApi = (apiCapacity: number, workerCapacity: number): string =>
   `users writes 1000/s -> api (service) x1 ${apiCapacity} rps each ~> sqs -> loader (worker) x1 ${workerCapacity} rps each`;
 
-test("says that a consumer almost stops if other callers use all of its dependency's capacity", () => {
+test("leads with slow requests if a consumer loses its turn and almost none fail", () => {
   const { design, report } = solveText(sharedIndex(2400));
-  expect(formatLead(design, report)).toMatch(/grows by 160\smessages\/s, .* Indexer waits so long .* almost stops/);
+  expect(formatLeadWithCaveats(design, report)).toMatch(
+    /^[^.]*(\.\d+%)?[^.]* requests are slow\. .* grows by 160\smessages\/s, because Search/,
+  );
 });
 
 test("explains a saturation load by the caller that blocks first", () => {
@@ -28,9 +30,9 @@ test("explains a saturation load by the caller that blocks first", () => {
   }
 });
 
-test("gives the rate behind a backlog if an overload holds back messages", () => {
+test("counts only the messages that arrive in a backlog if an overload holds back messages", () => {
   const { design, report } = solveText(behindApi(500, 100));
-  expect(formatLead(design, report)).toMatch(/grows by 400\smessages\/s\. Only 500\smessages\/s get past an overload/);
+  expect(formatLeadWithCaveats(design, report)).toMatch(/grows by 400\smessages\/s\.$/);
 });
 
 test.each([
@@ -55,10 +57,10 @@ test.each([
   expect(table.includes("through Loader while an overload upstream holds back messages")).toBe(isLabeled);
 });
 
-test("names the journey that only another overload affects", () => {
+test("lists an overload that affects only another journey", () => {
   const { design, report } = solveText(`journey Buy: 5000/s p99 < 1s { users -> api (service) x1 1000 rps each }
     journey Find: 200/s p99 < 1s { agents -> portal (service) x1 100 rps each }`);
-  expect(formatLead(design, report)).toMatch(
-    /so Buy misses its SLO\. .* Find misses its SLO because of another overload/,
+  expect(formatLeadWithCaveats(design, report)).toMatch(
+    /Overloaded: API, 5,000\/s against a capacity of 1,000; Portal, 200\/s against a capacity of 100\./,
   );
 });

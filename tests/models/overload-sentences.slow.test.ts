@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { readDesign, whatIf } from "#src/api/api.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -15,7 +15,7 @@ drivers 400/s -> driver service -> postgres`;
 
 function outcomeAt(load: number, scale: boolean): string {
   const { design, report } = solveWithoutRisks(sketchFrom(text), { load, scale }, { pathsOf: [], isBrief: true });
-  return formatLead(design, report);
+  return formatLeadWithCaveats(design, report);
 }
 
 test("a backlog names the dependency that causes it", () => {
@@ -23,7 +23,7 @@ test("a backlog names the dependency that causes it", () => {
 });
 
 test("the verdict names an overload that fails requests before one that delays messages", () => {
-  expect(outcomeAt(2.5, false)).toMatch(/^Ingest service is overloaded/);
+  expect(outcomeAt(2.5, false)).toMatch(/^16% of requests fail\. Overloaded: Ingest service, /);
 });
 
 test("a zone outage doesn't blame a cache that requests survive", () => {

@@ -28,10 +28,12 @@ test("adds the count of the fix to the instances for 70% only if it's higher", (
 test("names a saturation above 100× the load, at the rate that a higher load finds", () => {
   const limit = formatMaxThroughput(analyze("users reads 5000/s -> api -> postgres").report);
   const { lead } = analyze("users reads 200/s -> api -> postgres");
-  expect(lead).toContain("there's no limit up to 20,000");
-  expect(lead).toContain(`Auto-sizing stops helping at about ${limit} in total, when PostgreSQL saturates.`);
+  expect(lead).toContain("PostgreSQL is the first limit, at 160× this load.");
+  expect(limit).toMatch(/^32,000\s/);
 });
 
-test("names no saturation above 100× the load if a guessed machine would still grow", () => {
-  expect(analyze("users reads 0.5/s -> lb -> api -> postgres").lead).toMatch(/no limit up to 50\sreq\/s\.$/);
+test("names the limit of today's instances if a guessed machine would still grow", () => {
+  expect(analyze("users reads 0.5/s -> lb -> api -> postgres").lead).toMatch(
+    /API is the first limit, .*, unless it scales\./,
+  );
 });

@@ -88,7 +88,7 @@ test("the README's animation draws, overloads, and fixes a design", async ({ pag
       await recorder.jumpTo({ x: x + step * sliderStepPx, y });
     }
     await page.mouse.up();
-    await expect(answer(page)).toContainText("Postgres is overloaded.");
+    await expect(answer(page)).toContainText("Postgres is overloaded");
     await expect(answer(page)).toContainText(await formatLoad(page));
     await expect(cacheFix).toContainText(/\$\d/);
     await waitForBackgroundResults(page);

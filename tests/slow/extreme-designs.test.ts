@@ -4,7 +4,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { ReportBudget } from "#src/analysis/compile/results/report-budget.ts";
 import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.ts";
-import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -129,7 +129,7 @@ describe("past the work budget", () => {
     expect(report.verdict).toMatchObject({ passed: false, slos: [{ met: false, isNotEvaluated: true }] });
     expect(report.risks.map(({ rule }) => rule)).not.toContain("target.latency-missed");
     expect(report.warnings[0]).toContain("skipped latency percentiles; paths; the exact max throughput");
-    expect(formatLead(analysis.compiled.resolved.design, report)).toMatch(
+    expect(formatLeadWithCaveats(analysis.compiled.resolved.design, report)).toMatch(
       /^SLO not evaluated\. .*skipped .*the exact max throughput/,
     );
     expect(whatIf(analysis, catalog, { load: 1, report }).overBudget).toBeGreaterThan(0);

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { applyLeadFix, describeLeadFix, type LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { componentFixes, leadFixes } from "#src/analysis/advice/lead-fixes.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
+import { firstLimitOf } from "#src/analysis/metrics/first-limit.ts";
 import { limitsOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { formatLead, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
@@ -10,8 +11,9 @@ import type { Design } from "#src/core/design/document.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
+import { required } from "#src/core/util/required.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
-import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { realisticDesigns, reviewedDesigns } from "../support/realistic/realistic-designs.ts";
 import { sampleOf } from "../support/sample-size.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -30,23 +32,23 @@ describe("the lead sentence", () => {
   test.each([
     [
       "users 1k/s -> api -> orders db",
-      "Handles 1,000 req/s. Orders DB is the first limit, at an assumed 21,800 req/s per instance.",
+      "Handles 1,000 req/s. Orders DB is the first limit, at 21× this load. It gets 1,000/s and handles 21,800 (assumed).",
     ],
     [
       "users 12k/s -> api -> orders db (workload: typical)",
-      "Orders DB is overloaded. It gets 12,000 req/s and handles about 5,600. Overall, 53% of requests fail and 47% are slow. This assumes 5,600 req/s per instance.",
+      "53% of requests fail. Orders DB is overloaded: it gets 12,000/s and handles 5,600 (assumed).",
     ],
     [
       "users 900/s -> api x2 (capacityPerSecond: 300)",
-      "API is overloaded. It gets 900 req/s and handles about 600. Overall, 33% of requests fail and 67% are slow.",
+      "33% of requests fail. API is overloaded: it gets 900/s and handles 600.",
     ],
     [
       "users 500/s -> api -> stripe",
-      "Stripe is overloaded. It gets 500 req/s, and its quota is 100 req/s. Overall, 80% of requests fail.",
+      "80% of requests fail. Stripe is overloaded: it gets 500/s, and its quota is 100.",
     ],
     [
       "users 1k/s -> api -> orders db (workload: typical): 50%",
-      "Handles 1,000 req/s. Orders DB is the first limit, at about 11,000 req/s in total, assuming 5,600 req/s per instance.",
+      "Handles 1,000 req/s. Orders DB is the first limit, at 11× this load. It gets 500/s and handles 5,600 (assumed).",
     ],
     ["users -> api", "No traffic yet. Set a request rate to find the limits."],
   ])("answers %s", (text, expected) => {
@@ -59,16 +61,33 @@ describe("the lead sentence", () => {
     const withRate = (rate: number) =>
       solveText(`users ${Math.round(rate)}/s -> api -> orders db (machine: db.r6g.2xlarge)`);
     const { design, report } = withRate(multiple * capacityOf(withRate(1000).report));
-    const { detail } = leadSentence(design, report);
-    const capacities = detail.replace(/It gets [\d,]+/, "").match(/\d+,\d{3}/g);
-    expect(new Set(capacities)).toEqual(new Set([formatRate(capacityOf(report)).replace("/s", "")]));
+    expect(`${leadSentence(design, report).capacity?.text}/s`).toBe(formatRate(capacityOf(report)));
+  });
+
+  test.each([...realisticDesigns, ...reviewedDesigns])("lets a reader check the first limit of $id", ({ open }) => {
+    const { design, report } = solve(open());
+    // Half of the first limit is healthy, even if peak load isn't.
+    const load = Number(firstLimitOf(design, report)?.load) / 2;
+    const half = solve(design, load).report;
+    const limit = required(firstLimitOf(design, half), "limit");
+    const { capacity, tone } = leadSentence(design, half);
+    if (tone !== "plain") return expect(half.verdict.slos.some(({ met }) => !met)).toBe(true);
+    const { row, perSecond } = required(capacity, "capacity");
+    expect(row.members).toEqual(limit.members);
+    const checked = perSecond / row.demandPerSecond / (limit.load / load);
+    // An SLO is missed before saturation. Otherwise, the two agree within the rounding of a two-digit multiple.
+    if (limit.cause === "saturation") expect(checked).toBeCloseTo(1, 1);
+    else expect(checked).toBeGreaterThan(0.99);
   });
 
   test("names a quota that fails requests before one that delays messages", () => {
     const { design, report } = solveText(
       "buyers writes 150/s -> api -> stripe; ops writes 300/s -> queue -> worker -> twilio",
     );
-    expect(leadSentence(design, report)).toMatchObject({ node: "stripe", caveat: expect.stringContaining("Twilio") });
+    expect(leadSentence(design, report)).toMatchObject({
+      node: "stripe",
+      rows: [{ members: ["stripe"] }, { members: ["twilio"] }],
+    });
     expect(headlineTiles(design, report, null)).toMatchObject({
       latency: { value: "Overloaded" },
       // Stripe rejects 50 of the 450 req/s.
@@ -78,7 +97,7 @@ describe("the lead sentence", () => {
 
   test("names the callee, and not the caller that blocks on it", () => {
     const { design, report } = solveText("users 12k/s -> rails -> orders db (workload: typical)");
-    expect(leadSentence(design, report).title).toBe("Orders DB is overloaded.");
+    expect(leadSentence(design, report).detail).toMatch(/^Orders DB is overloaded/);
   });
 });
 

@@ -19,8 +19,8 @@ export interface LimitRow {
   readonly demandPerSecond: number;
   /** For each member. Null if it has no limit of its own. */
   readonly capacityPerSecond: number | null;
-  /** The report's row for the first member. */
-  readonly metrics: NodeHeadline;
+  /** `limitBasis` is set if the capacity is a rate limit. */
+  readonly limits: Pick<NodeHeadline, "limitBasis" | "resources">;
   /** Set if the capacity is that of an outgoing connection's pool or bandwidth. */
   readonly connection: SaturationPointReport | undefined;
   /** Whether the capacity needs more instances or a larger machine, which auto-sizing would supply. */
@@ -37,6 +37,7 @@ export function limitRow(design: Design, report: HeadlineReport, id: string, sca
   const row = required(findById(report.nodes, id), "component");
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(id)), "component");
   const { demandPerSecond, demandUtilization } = card;
+  const { limitBasis, resources } = row;
   const point = report.breakingLoads.find(({ node }) => node === id);
   const connection = point?.edge == null ? undefined : point;
   const isScaled = scaledLoad !== undefined && !isNearlyEqual(scaledLoad, point?.load ?? 0);
@@ -49,7 +50,7 @@ export function limitRow(design: Design, report: HeadlineReport, id: string, sca
     subject: subjectOfAll(design, members),
     demandPerSecond,
     capacityPerSecond: utilization > 0 && demandPerSecond > 0 ? demandPerSecond / utilization : null,
-    metrics: row,
+    limits: { ...(limitBasis && { limitBasis }), ...(resources && { resources }) },
     connection,
     isScaled,
     isAssumed,

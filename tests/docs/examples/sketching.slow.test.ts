@@ -9,7 +9,7 @@ const leadOf = ({ design, report }: Example): string => formatLead(design, repor
 test("the shop in docs/getting-started.md overloads Stripe until the guess is corrected", () => {
   const [sketch, traffic, correction] = readCodeBlocks("docs/getting-started.md", "text");
   const text = `${sketch}\n${traffic}`;
-  expect(leadOf(runExample(text))).toMatch(/^Stripe is overloaded.*300 req\/s, and its quota is 100 req\/s/);
+  expect(leadOf(runExample(text))).toMatch(/Stripe is overloaded: it gets 300\/s, and its quota is 100\./);
   expect(leadOf(runExample(text, correction))).toMatch(/^Handles 3,000 req\/s/);
 });
 

@@ -131,9 +131,9 @@ describe("a label", () => {
 
 describe("the limit of a drawn set", () => {
   it.each([
-    [drawnShards, 1, "The three shards are the first limit, at about 65,000"],
-    [drawnShards, 10, "Also overloaded: the three shards. The three shards saturate first"],
-    ["users 3k/s -> lb -> server 1, server 2, server 3", 10, "Server 1 to 3 are overloaded. Each gets 10,000"],
+    [drawnShards, 1, "The three shards are the first limit, at 6.5× this load. Each gets 3,330/s"],
+    [drawnShards, 10, "; the three shards, 100,000/s against a capacity of 65,300"],
+    ["users 3k/s -> lb -> server 1, server 2, server 3", 10, "Server 1 to 3 are overloaded: each gets 10,000"],
     [hotShard, 1, "Shard 1 is the first limit"],
   ])("is named once in %s at %d× load", (text, load, expected) => {
     const { design, report } = solve(text, load);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
-import { describeOutcome, formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { describeWorstShare, formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { analysisJson } from "#src/api/analysis-json.ts";
 import { formatSummary } from "#src/cli/analysis-summary.ts";
@@ -9,7 +9,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById, maxBy, sumBy } from "#src/core/util/collections.ts";
-import { formatAvailability, formatRate, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { capitalize, formatAvailability, formatRate, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { buildReportDiagram } from "#src/io/report/report-diagram.ts";
 import { sloSection } from "#src/io/report/sections/slos.ts";
@@ -47,8 +47,8 @@ test.each([
 
   const total = required(designOutcome(json.journeys), "outcome");
   for (const view of [plain(json.answer.text), cli, printed]) {
-    expect(view).toContain(plain(`It gets ${formatRateOf(cause.demandPerSecond)}`));
-    expect(view).toContain(describeOutcome(total));
+    expect(view).toContain(formatRate(cause.demandPerSecond));
+    expect(view).toContain(capitalize(describeWorstShare(total)));
   }
   expect(tiles.availability.value).toBe(/^(\S+) fail/.exec(formatOutcome(total))?.[1] ?? "0%");
   const worst = required(

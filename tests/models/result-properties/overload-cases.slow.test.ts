@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
-import { leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { otherRisks } from "#src/analysis/risks/other-risks.ts";
 import { withArrivalRates } from "#src/api/with-arrival-rates.ts";
@@ -88,9 +88,9 @@ test("the hot shard of an overloaded database isn't among the risks that remain"
 
 test("explains an overload only if it's within the quota", () => {
   const { design, points } = subjectOf(sketchFrom(stressedSketch(4).replace(/\nstaff.*/, "")));
-  const details = points.slice(1, 3).map(({ report }) => leadSentence(design, report()).detail);
-  expect(details[0]).toMatch(/99\.5.*quota is 100.*too little headroom for bursts/);
-  expect(details[1]).toMatch(/199.*quota is 100\sreq\/s\. This fails no requests/);
+  const details = points.slice(1, 3).map(({ report }) => formatLead(design, report()));
+  expect(details[0]).toMatch(/99\.5\/s, and bursts and retries exceed its limit of 100\./);
+  expect(details[1]).toMatch(/^The backlog grows .* 199\/s, and its quota is 100\./);
 });
 
 test("solves a quota whose first rejection ends a long sequence of calls", () => {

@@ -21,7 +21,7 @@ test(guide, async ({ page }) => {
     await openEmptyDesign(page);
     await renameDesign(page, "Shop");
     await quickAdd(page, sketch);
-    await expect(answer(page)).toContainText(quoted("Shop API is the first limit, at about 8,000"));
+    await expect(answer(page)).toContainText(quoted("Shop API is the first limit, at 2.6× this load"));
     await expect(metricTile(page, "Availability")).toContainText(quoted("99.967%"));
     await openTab(page, "Performance");
     await expect(paneSection(page, "Limits")).toContainText("Shop API");

@@ -22,7 +22,7 @@ test(guide, async ({ page }) => {
     await expect(componentNodes(page)).toHaveCount(6);
     await renameDesign(page, "Shop");
     await quickAdd(page, traffic);
-    await expect(answer(page)).toContainText(/Stripe is overloaded.*300\sreq\/s, and its quota is 100\sreq\/s/);
+    await expect(answer(page)).toContainText("Stripe is overloaded: it gets 300/s, and its quota is 100");
     await expect(page.getByRole("button", { name: /^Apply/ }).first()).toBeVisible();
     await expect(page.getByRole("button", { name: /assumptions, \d questions?$/ })).toBeVisible();
     await expect(paneSection(page, "Top risks")).toContainText(topRisk);

@@ -50,7 +50,7 @@ test(guide, async ({ page }) => {
     await button(page, "Confirm the flow as shown").click();
     await openTab(page, "Overview");
     await expect(answer(page)).toContainText("api is the first limit");
-    await answer(page).getByRole("textbox").fill("800");
+    await answer(page).getByRole("textbox").fill("1600");
     await page.keyboard.press("Enter");
     await expect(metricTile(page, "Max throughput")).toContainText("1,600");
   });

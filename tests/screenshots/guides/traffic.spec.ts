@@ -35,7 +35,7 @@ test("traffic.md", async ({ page }) => {
     await analysisButton(page).click();
     await enter(journeyField(page, "Request rate from Shoppers"), "8k/s");
     await expectQuoted(answer(page), "Stripe is overloaded");
-    await expect(answer(page)).toContainText("It gets 400 req/s, and its quota is 100 req/s");
+    await expect(answer(page)).toContainText("it gets 400/s, and its quota is 100");
     await enter(journeyField(page, "Rate of Order service: writes"), "40");
     await expectQuoted(answer(page), "Handles 8,000 req/s");
   });

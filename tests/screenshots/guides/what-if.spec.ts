@@ -40,7 +40,7 @@ test(guide, async ({ page, context }) => {
     await expect(answer(page)).toContainText("Handles");
     await load.fill(quoted("4000"));
     await load.press("Enter");
-    await expect(answer(page)).toContainText(quoted("It gets 250 req/s and handles about 200"));
+    await expect(answer(page)).toContainText(quoted("Worker is overloaded: it gets 250/s and handles"));
     await page.getByRole("button", { name: "Reset load" }).click();
   });
 

@@ -7,6 +7,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { equallyLoaded, limitSubject, subjectOfAll } from "../equal-components.ts";
 import { guessedFlowOf } from "../guessed-flow.ts";
 import { formatExceededLimit, formatTimeout, mostThrottledOf } from "./format-verdict.ts";
+import { formatLead } from "./lead-sentence.ts";
 
 /** Returns what qualifies the answer, one sentence each. Views list these after the answer and its metrics. */
 export function answerCaveats(design: Design, report: HeadlineReport): readonly string[] {
@@ -21,6 +22,11 @@ export function answerCaveats(design: Design, report: HeadlineReport): readonly 
     report.omitted && formatOmissions(design, report.omitted),
   ];
   return caveats.flatMap((caveat) => caveat || []);
+}
+
+/** For an output that has only one paragraph. */
+export function formatLeadWithCaveats(design: Design, report: HeadlineReport): string {
+  return [formatLead(design, report), ...answerCaveats(design, report)].join(" ");
 }
 
 /** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */

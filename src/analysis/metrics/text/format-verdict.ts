@@ -49,6 +49,7 @@ import {
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
+import type { LimitRow } from "../limit-row.ts";
 import { describeOutcome, formatOutcome, formatShare } from "./outcome-text.ts";
 import { saturatingResource } from "./resource-text.ts";
 
@@ -184,7 +185,7 @@ export function describePartialCoverage(design: Design, { coverage }: Verdict): 
 const limitNames = { quota: "quota", estimate: "estimated limit", configured: "rate limit" } as const;
 
 /** Returns the words that precede a rate limit: "its quota is", or "its quota of 32,000 records/s allows". */
-export function introduceRateLimit({ limitBasis = "quota", resources = [] }: NodeHeadline): string {
+export function introduceRateLimit({ limitBasis = "quota", resources = [] }: LimitRow["limits"]): string {
   const quota = maxBy(resources, ({ utilization }) => utilization);
   const hasOwnUnit = quota?.resource === "quota" && quota.unit !== "req/s";
   return `its ${limitNames[limitBasis]} ${hasOwnUnit ? `of ${formatNumber(quota.available)} ${quota.unit} allows` : "is"}`;

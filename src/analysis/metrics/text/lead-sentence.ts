@@ -46,7 +46,7 @@ export interface LeadSentence {
   readonly detail: string;
   /** Ends `detail`, which then lacks its period. */
   readonly capacity?: ShownCapacity;
-  /** Set if several components or sets are overloaded. The first limit leads. */
+  /** Set if several components or sets are overloaded. */
   readonly rows?: readonly OverloadRow[];
   /** The ID of the component that the answer is about. */
   readonly node: string | null;
@@ -143,13 +143,16 @@ function overloadAnswer(design: Design, report: HeadlineReport, worst: Overload)
   return { ...answer, detail: "", rows: rows.map(overloadRow) };
 }
 
-/** Returns a row for each set, starting with the first limit. That one can also be a rate limit that rejects calls. */
+/**
+ * Returns a row for each set. The one that fails the most requests leads, because it explains the title. The first
+ * limit is next, so that it's always in view. That one can also be a rate limit that rejects calls.
+ */
 function overloadedRows(design: Design, report: HeadlineReport): readonly LimitRow[] {
-  const overloaded = (report.verdict.overloads ?? []).map(({ node }) => node);
+  const ids = (report.verdict.overloads ?? []).map(({ node }) => node);
   const first = findById(report.nodes, firstLimitOf(design, report)?.node);
-  const isFirstExceeded = first !== undefined && (isThrottled(first) || overloaded.includes(first.id));
+  if (first !== undefined && (isThrottled(first) || ids.includes(first.id))) ids.splice(1, 0, first.id);
   const rows: LimitRow[] = [];
-  for (const id of isFirstExceeded ? [first.id, ...overloaded] : overloaded)
+  for (const id of ids)
     if (!rows.some(({ members }) => members.includes(ownerId(id)))) rows.push(limitRow(design, report, id));
   return rows;
 }

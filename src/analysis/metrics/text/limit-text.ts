@@ -44,11 +44,12 @@ export function describeLoad(design: Design, row: LimitRow, subject = pronounOf(
 /** Names an overloaded component, with the cause if its numbers alone would suggest that it keeps up. */
 export function describeOverload(design: Design, row: LimitRow): LoadSentence {
   const start = `${startSentence(row.subject, "is", "are")} overloaded`;
-  if (!isWithinCapacity(row)) return describeLoad(design, row, `${start}: ${pronounOf(row).toLowerCase()}`);
-  const cause = row.metrics.limitBasis
-    ? "bursts and retries exceed the limit"
-    : "requests queue faster than they complete";
-  return { detail: `${start} at ${formatRate(row.members.length * row.demandPerSecond)}, because ${cause}.` };
+  const subject = `${start}: ${pronounOf(row).toLowerCase()}`;
+  if (!isWithinCapacity(row)) return describeLoad(design, row, subject);
+  const gets = `${subject} gets ${formatRate(row.demandPerSecond)}`;
+  const capacity = row.limits.limitBasis && showCapacity(row, 1);
+  if (capacity) return { detail: `${gets}, and bursts and retries exceed its limit of`, capacity };
+  return { detail: `${gets}, and requests queue faster than they complete.` };
 }
 
 /** For text that can't mark a guess as a field. */
@@ -56,7 +57,7 @@ export function formatCapacity(capacity: ShownCapacity | null): string {
   if (capacity === null) return "Falls behind";
   const { row, text } = capacity;
   // The name of an estimated limit already says so.
-  return row.isAssumed && row.metrics.limitBasis !== "estimate" ? `${text} (assumed)` : text;
+  return row.isAssumed && row.limits.limitBasis !== "estimate" ? `${text} (assumed)` : text;
 }
 
 /** Example: "Cache, 100,000/s against a capacity of 80,000". */
@@ -73,10 +74,10 @@ function isWithinCapacity({ demandPerSecond, capacityPerSecond }: LimitRow): boo
   return capacityPerSecond === null || demandPerSecond < 0.999 * capacityPerSecond;
 }
 
-function introduceCapacity(design: Design, { metrics, connection, isScaled }: LimitRow): string {
+function introduceCapacity(design: Design, { limits, connection, isScaled }: LimitRow): string {
   if (isScaled) return " and can scale to";
   if (connection !== undefined) return ` and runs out of ${formatLimitingResource(design, connection)} at`;
-  return metrics.limitBasis === undefined ? " and handles" : `, and ${introduceRateLimit(metrics)}`;
+  return limits.limitBasis === undefined ? " and handles" : `, and ${introduceRateLimit(limits)}`;
 }
 
 /** The capacity has the digits of the demand, so that their ratio is the utilization. It doesn't repeat "/s". */

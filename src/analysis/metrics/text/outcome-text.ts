@@ -42,16 +42,23 @@ function displayedShares(outcome: JourneyOutcome): { readonly failed?: string; r
 export function describeOutcome(outcome: JourneyOutcome | null, requests = "requests"): string {
   if (outcome === null) return `the effect on ${requests} wasn't checked`;
   const { failed, slow } = displayedShares(outcome);
-  const subject = (share: string): string => (share === "100%" ? `all ${requests}` : `${share} of ${requests}`);
+  const subject = (share: string): string => ofRequests(share, requests);
   if (failed === undefined) return slow === undefined ? `no ${requests} fail` : `${subject(slow)} are slow`;
   return slow === undefined ? `${subject(failed)} fail` : `${subject(failed)} fail and ${slow} are slow`;
 }
 
-/** Shortens `describeOutcome` to its first share: "20% of requests fail". */
+/** Fewer failures than this matter less than a larger share of slow requests. */
+const notableFailures = 0.01;
+
+/** Shortens `describeOutcome` to the share that matters most: "20% of requests fail". */
 export function describeWorstShare(outcome: JourneyOutcome): string {
-  const { okPerSecond, slowPerSecond, failedPerSecond } = outcome;
-  const onlyFailures = { ...outcome, okPerSecond: okPerSecond + slowPerSecond, slowPerSecond: 0 };
-  return describeOutcome(failedPerSecond > 0 ? onlyFailures : outcome);
+  const { failed, slow } = sharesOf(outcome);
+  const isMostlySlow = failed < notableFailures && slow > failed;
+  return isMostlySlow ? `${ofRequests(formatShare(slow))} are slow` : `${ofRequests(formatShare(failed))} fail`;
+}
+
+function ofRequests(share: string, requests = "requests"): string {
+  return share === "100%" ? `all ${requests}` : `${share} of ${requests}`;
 }
 
 /** Formats an outcome for a table cell: "20% fail, 80% slow", "OK", or "Not checked". */

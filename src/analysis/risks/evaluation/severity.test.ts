@@ -73,7 +73,7 @@ describe("overload severity", () => {
       missing: [{ of: "a", setting: "capacityPerSecond" }],
     });
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
-    expect(formatLead(design, report)).toMatch(/^a is overloaded\..* This assumes 100\sreq\/s per instance\./);
+    expect(formatLead(design, report)).toMatch(/ a is overloaded: .* handles 100 \(assumed\)\./);
   });
 
   it.each([
@@ -83,7 +83,7 @@ describe("overload severity", () => {
     const design = chain(500, [node]);
     expect(riskOf(design, saturated)?.severity).toBe("critical");
     expect(riskOf(design, saturated)?.assumption).toBeUndefined();
-    expect(formatLead(design, analyze(design))).toMatch(/^a is overloaded\.(?!.*assumes)/);
+    expect(formatLead(design, analyze(design))).toMatch(/ a is overloaded: .* handles 100\./);
   });
 
   it("depends on an assumption if the capacity comes from a product name", () => {

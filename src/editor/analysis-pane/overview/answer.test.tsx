@@ -12,7 +12,7 @@ test("sets the guess that decides the answer in one undo step", async () => {
   const name = "Assumed capacity of Orders DB";
   expect(await enter(name, "many")).toHaveAccessibleDescription(/^Enter a rate/);
   await enter(name, "3k");
-  await expectText(answer, /first limit, at about 3,000\./);
+  await expectText(answer, /first limit, at 3× this load\. It gets 1,000\/s and handles 3,000\./);
   expect(await find("heading", /^Handles/, answer)).toHaveFocus();
   await pressUndo();
   await fill(name, "500");

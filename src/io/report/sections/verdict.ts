@@ -1,14 +1,15 @@
 import { isEvaluated } from "#src/analysis/compile/results/slo-verdict.ts";
 import { describeGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { guessedFlowOf } from "#src/analysis/metrics/guessed-flow.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
-import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
+import { answerCaveats, formatLeadWithCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
 import {
   formatJourneyAvailability,
   formatSloValues,
   sloMetric,
   verdictStatus,
 } from "#src/analysis/metrics/text/format-verdict.ts";
-import { formatLead, formatLeadText, leadRowCount, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { formatLeadText, leadRowCount, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
 import { singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
@@ -16,6 +17,7 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -80,11 +82,14 @@ function formatErrorBudget(slo: SloResult): string {
 
 /** Returns the answer and its caveats as one paragraph, for an output that has no other place for them. */
 export function verdictOf({ design, report }: Pick<ReportContext, "design" | "report">): string {
-  return [formatLead(design, report), ...caveatsOf({ design, report })].join(" ");
+  return joinNonEmpty([formatLeadWithCaveats(design, report), describeGuessedRoutes(design, report)], " ");
 }
 
+/** Returns the caveats that follow the metrics. A guessed flow qualifies the verdict, so the banner has that one. */
 export function caveatsOf({ design, report }: Pick<ReportContext, "design" | "report">): readonly string[] {
-  return [...answerCaveats(design, report), describeGuessedRoutes(design, report)].filter((caveat) => caveat !== "");
+  const { caveat: guessedFlow } = guessedFlowOf(design, report);
+  const others = answerCaveats(design, report).filter((caveat) => caveat !== guessedFlow);
+  return [...others, describeGuessedRoutes(design, report)];
 }
 
 /** Builds the answer: the verdict, and a table if several components are overloaded. */
@@ -113,7 +118,7 @@ function verdictBanner(context: Pick<ReportContext, "design" | "report" | "likel
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
     text,
-    detail: doubt,
+    detail: joinNonEmpty([guessedFlowOf(design, report).caveat, doubt], " "),
     ...singlePointWarning(context),
   };
 }
