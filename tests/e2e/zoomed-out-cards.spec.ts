@@ -4,6 +4,7 @@ import { journeyRow } from "./support/analysis-pane.ts";
 import { componentNodes, coveredComponents, settledBoxOf, wheelZoomTo } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
 import { pointOn } from "./support/connections.ts";
+import { coveredLabels } from "./support/covered-labels.ts";
 import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -69,6 +70,11 @@ test("a 29-component design shows its names, status, steps, and merged connectio
   const addedLatency = /adds (.+) to the mean/.exec((await step.getAttribute("aria-label")) ?? "")?.[1];
   await expect(componentNode(page, "Order service").locator("[data-step-numbers]")).toHaveText(`60/s +${addedLatency}`);
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
+
+  await test.step("a journey's rates are clear of the cards and of each other", async () => {
+    await expect(page.locator("[data-rate]").first()).toBeVisible();
+    await expect.poll(() => coveredLabels(page)).toEqual([]);
+  });
 
   await wheelZoomTo(page, 0.23);
   await expect.poll(() => legibleNames(page, 6)).toHaveLength(29);

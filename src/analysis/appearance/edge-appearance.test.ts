@@ -45,9 +45,9 @@ function appearanceOf(design: Design, id: string, effects: readonly ScenarioEffe
   const analysis = analysisWithEffects(design, catalog, effects);
   const edge = design.edges.get(id);
   if (!analysis.ok || edge === undefined) throw new Error(`Can't analyze ${id}`);
-  const { nodes, edges } = indexReports(reportAt(analysis.value, 1));
+  const { edges } = indexReports(reportAt(analysis.value, 1));
   const kindOf = (nodeId: string) => catalog.get(design.nodes.get(nodeId)?.kind ?? "");
-  const appearance = edgeAppearance(design, edge, kindOf, edges.get(id), nodes.get(edge.target));
+  const appearance = edgeAppearance(design, edge, kindOf, edges.get(id));
   return { ...appearance, label: withHitRatio(appearance.label, disturbedHitRatio(edges.get(id), null)) };
 }
 
@@ -59,13 +59,7 @@ test("a connection is solid, dashed, or double, depending on its mode", () => {
 
 test("a display-only connection is dotted and shows only its name", () => {
   const design = designAt(300, [{ drawnOnly: true, name: "pushes", settings: { timeoutMs: 200 } }]);
-  expect(appearanceOf(design, "in")).toEqual({ strokeStyle: "dotted", state: "normal", label: "pushes" });
-});
-
-test("a connection shows whether its target is overloaded or down", () => {
-  expect(appearanceOf(designAt(300), "in").state).toBe("over");
-  expect(appearanceOf(designAt(180), "in").state).toBe("normal");
-  expect(appearanceOf(designAt(100), "ask", [{ type: "down", target: "cache" }]).state).toBe("down");
+  expect(appearanceOf(design, "in")).toEqual({ strokeStyle: "dotted", label: "pushes" });
 });
 
 test.each([

@@ -2,7 +2,7 @@ import { weightFractionOf } from "#src/analysis/assumptions/connection-guess.ts"
 import { conditionLabels, formatBatch, formatCalls } from "#src/analysis/assumptions/guessed-traffic.ts";
 import { standbyRule } from "#src/analysis/assumptions/modeled-edge.ts";
 import { routedEdgeOf } from "#src/analysis/metrics/edge-uses.ts";
-import type { LiveNode, LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
+import type { LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import { formatConditionOverrides } from "#src/analysis/metrics/text/format-condition.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -13,23 +13,19 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
-import { isOverloaded, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
-/** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
-export type EdgeState = "normal" | "journey" | "over" | "down";
+/** `highlighted`: outlined, or on a path that has no rates. `down`: into a component that's down, or cut. */
+export type EdgeState = "normal" | "highlighted" | "down";
 
 export interface EdgeAppearance {
   readonly strokeStyle: StrokeStyle;
-  readonly state: EdgeState;
   /** The chip text, such as "on cache miss" or "timeout 200 ms". Empty if there's nothing to show. */
   readonly label: string;
 }
-
-/** The drawing order from back to front, so that a trunk shows its most important connection. */
-export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
 
 /** The fields of a connection's report that affect its appearance. They don't change with the load. */
 export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
@@ -41,11 +37,9 @@ export function edgeAppearance(
   edge: DesignEdge,
   kindOf: KindOf,
   report: EdgeRouting | undefined,
-  target: NodeHeadline | undefined,
 ): EdgeAppearance {
   return {
     strokeStyle: touchesShape(design, edge) ? "solid" : strokeStyleOf(edge, report),
-    state: edge.drawnOnly === true ? "normal" : stateOfEdgesInto(target),
     label:
       edge.drawnOnly === true
         ? (edge.name ?? "")
@@ -57,17 +51,6 @@ export function strokeStyleOf(edge: DesignEdge, report: Pick<EdgeReport, "mode">
   if (edge.drawnOnly === true) return "dotted";
   const mode = report?.mode ?? edgeSettingsOf(edge).mode ?? "synchronous";
   return mode === "replication" ? "double" : mode === "asynchronous" ? "dashed" : "solid";
-}
-
-export function stateOfEdgesInto(target: NodeHeadline | undefined): EdgeState {
-  if (target === undefined) return "normal";
-  if (target.availability === 0) return "down";
-  return isOverloaded(target) ? "over" : "normal";
-}
-
-export function liveStateOfEdgesInto(target: LiveNode): EdgeState {
-  if (target.isDown) return "down";
-  return target.state === "overloaded" ? "over" : "normal";
 }
 
 /** A simulated hit ratio within this distance of the analyzed one is sampling noise. */

@@ -19,7 +19,8 @@ export interface EdgeLabel {
   readonly at: number | undefined;
   readonly scale: number;
   readonly stepScale: number;
-  readonly isAttached?: boolean;
+  /** True if the text is only the selected journey's rate. */
+  readonly isOptional?: boolean;
 }
 
 interface EdgeLabelOptions extends EdgeTextOptions {
@@ -52,6 +53,7 @@ export function edgeLabel(
     at: edge.labelAt,
     scale: labelScaleOf(edge, minScale),
     stepScale: labelScaleOf(edge, minStepScale),
+    isOptional: options.hasJourneyRate === true && label === "",
   };
 }
 
@@ -62,9 +64,9 @@ export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): strin
 }
 
 export function edgeLabelShapes(label: EdgeLabel): readonly LabelShape[] {
-  const { text, name, step, at, scale, stepScale, isAttached } = label;
+  const { text, name, step, at, scale, stepScale, isOptional } = label;
   const shapes = text === "" ? [{ lines: [], width: 0, height: 0, scale }] : labelShapes(text, scale, name);
-  if (step === "") return shapes.map((shape) => ({ ...shape, at, ...(isAttached && { isAttached }) }));
+  if (step === "") return shapes.map((shape) => ({ ...shape, at, ...(isOptional && { isOptional }) }));
   // The text beside a disc has no chip, so it needs less padding.
   return shapes.map((shape) => ({
     ...shape,

@@ -164,10 +164,10 @@ export function mergedEdgeLabel(edges: readonly DesignEdge[], hasCount: boolean)
   return hasCount ? formatUnits(edges.length, "connection") : "";
 }
 
-/** A merged connection is down only if all of its connections are. If some are, it's marked like an overload. */
-export function worstEdgeState(states: readonly EdgeState[]): EdgeState {
-  if (states.includes("down")) return states.every((state) => state === "down") ? "down" : "over";
-  return states.includes("over") ? "over" : states.includes("journey") ? "journey" : "normal";
+/** A merged connection is down only if all of its connections are. */
+export function mergedEdgeState(states: readonly EdgeState[]): EdgeState {
+  if (states.every((state) => state === "down")) return "down";
+  return states.includes("highlighted") ? "highlighted" : "normal";
 }
 
 /** Combines the steps of a journey that are inside a collapsed group: the first one's number, and their total latency. */

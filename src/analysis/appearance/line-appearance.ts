@@ -1,5 +1,5 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { type ArrowTip, arrowSize, type HeadShape, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { type ArrowTip, arrowSize, type HeadShape, headLength, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import {
   type CardDecorations,
@@ -19,23 +19,50 @@ export type Ink = keyof DiagramPalette;
 export interface LineAppearance {
   readonly state: EdgeState;
   readonly ink: Ink;
-  /** The color of the glow and beads, which show the state even if the line has its own color. */
-  readonly stateInk: Ink;
+  /** A glow highlights a line, even if it has its own color. */
   readonly glowOpacity: number;
+  /** True for a line without traffic. */
+  readonly isFaded: boolean;
   readonly width: number;
   /** The lengths of a dash and a gap. */
   readonly dashes: readonly number[] | undefined;
+  readonly cap: "round" | "butt";
   readonly isDouble: boolean;
   readonly heads: StyleValue<"heads">;
   readonly headShape: HeadShape;
 }
 
-const stateInks = { normal: "connection", journey: "brand", over: "over", down: "connection" } as const;
-const extraWidths = { normal: 0, journey: 0.95, over: 1.15, down: 0 } as const;
 const weights = { thin: arrowSize.line, medium: 2.25, thick: 3.75 } as const;
+/** The width that a double line's core and second stroke add. Keep this in sync with `edge.module.css`. */
+export const doubleLineWidth = 3.25;
+const highlightWidth = 0.95;
+/** The same at every width, so that the dashes of lines on one trunk are in step. */
+const trafficDashes: Readonly<Record<string, readonly number[]>> = { dashed: [8, 4], dotted: [2.5, 3.5] };
 
-/** Combines a line's own style with its call mode and state. A line that's down ignores its style, to look broken. */
-export function lineAppearance(style: Style, mode: StrokeStyle, state: EdgeState): LineAppearance {
+/**
+ * Combines a line's own style with its call mode and state. A line that's down ignores its style, to look broken.
+ * @param trafficWidth See `trafficWidths`. It replaces the line's own weight.
+ */
+export function lineAppearance(
+  style: Style,
+  mode: StrokeStyle,
+  state: EdgeState,
+  trafficWidth?: number,
+): LineAppearance {
+  const plain = plainAppearance(style, mode, state);
+  if (trafficWidth === undefined || state === "down") return plain;
+  if (trafficWidth === 0) return state === "normal" ? { ...plain, isFaded: true, width: weights.thin } : plain;
+  return {
+    ...plain,
+    ink: plain.ink === "connection" ? "flow" : plain.ink,
+    width: plain.isDouble ? Math.max(weights.thin, trafficWidth - doubleLineWidth) : trafficWidth,
+    dashes: trafficDashes[style.dash ?? mode],
+    cap: "butt",
+    headShape: "wide",
+  };
+}
+
+function plainAppearance(style: Style, mode: StrokeStyle, state: EdgeState): LineAppearance {
   const { color, weight = "thin", dash = mode } = state === "down" ? ({ dash: "down" } as const) : style;
   // Round caps lengthen each dash by the line's width, so the gaps grow with it.
   const growth = 2 * (weights[weight] - weights.thin);
@@ -44,18 +71,27 @@ export function lineAppearance(style: Style, mode: StrokeStyle, state: EdgeState
     dotted: [style.dash === undefined && growth === 0 ? 2 : 0.5, 4 + growth],
     down: [1, 5],
   };
+  const isHighlighted = state === "highlighted";
+  const stateInk = isHighlighted ? "brand" : "connection";
   const glowOpacity = color === undefined ? 0.11 : 0.3;
   return {
     state,
-    ink: color === undefined ? stateInks[state] : `${color}Ink`,
-    stateInk: stateInks[state],
-    glowOpacity: extraWidths[state] > 0 ? glowOpacity : 0,
-    width: weights[weight] + extraWidths[state],
+    ink: color === undefined ? stateInk : `${color}Ink`,
+    glowOpacity: isHighlighted ? glowOpacity : 0,
+    isFaded: false,
+    width: weights[weight] + (isHighlighted ? highlightWidth : 0),
     dashes: patterns[dash],
+    cap: "round",
     isDouble: dash === "double",
     heads: style.heads ?? "end",
     headShape: mode === "dotted" && style.dash === undefined ? "open" : "filled",
   };
+}
+
+/** Returns the drawing order from back to front, so that a trunk shows its most important connection. */
+export function lineLayer({ state, isFaded }: LineAppearance): number {
+  if (isFaded || state === "down") return -1;
+  return state === "highlighted" ? 1 : 0;
 }
 
 export function tipsOf(points: Polyline, { heads }: LineAppearance): ArrowTip[] {
@@ -64,9 +100,10 @@ export function tipsOf(points: Polyline, { heads }: LineAppearance): ArrowTip[] 
 }
 
 /** Ends a line inside its filled arrowheads, so that it doesn't blunt their tips. */
-export function shaftOf(points: Polyline, { heads, headShape }: LineAppearance): Polyline {
+export function shaftOf(points: Polyline, { heads, headShape, width }: LineAppearance): Polyline {
   if (heads === "none" || headShape === "open") return points;
-  const trim = (line: Polyline): Polyline => startOf(line, Math.max(0, lengthOf(line) - arrowSize.head + 1));
+  const head = headShape === "wide" ? headLength(width, 1, headShape) : arrowSize.head;
+  const trim = (line: Polyline): Polyline => startOf(line, Math.max(0, lengthOf(line) - head + 1));
   return trim(heads === "both" ? trim(points.toReversed()).toReversed() : points);
 }
 

@@ -26,6 +26,7 @@ const colors = {
   onOver: ["#ffffff", "#22060d"],
   bar: ["#5f6e7e", "#93a3b3"],
   connection: ["#808d9a", "#66778a"],
+  flow: ["#5f8bd6", "#4f7cc9"],
   containerLine: ["#c8d1da", "#2a3744"],
   traffic: ["#086f94", "#55d0ec"],
   trafficTint: ["#cef0ff", "#083c52"],

@@ -27,6 +27,7 @@ import { CanvasMenus } from "./canvas-menus.tsx";
 import { createCanvasStore } from "./canvas-store.ts";
 import { syncCardDecorations } from "./edges/sync-card-decorations.ts";
 import { syncEdgeLabels } from "./edges/sync-edge-labels.ts";
+import { syncLineTraffic } from "./edges/sync-line-traffic.ts";
 import { focusDuplicates } from "./focus.ts";
 import { useImageDrop } from "./images/insert-images.ts";
 import { InkHost } from "./ink/ink-host.tsx";
@@ -85,6 +86,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   useLayoutEffect(() => syncJourneyHighlight(session), [session]);
   useEffect(() => syncCardDecorations(canvas, session), [canvas, session]);
   useEffect(() => syncEdgeLabels(canvas, session), [canvas, session]);
+  useEffect(() => syncLineTraffic(canvas, session), [canvas, session]);
   useEffect(() => syncContainerTitles(canvas), [canvas]);
   useEffect(() => focusDuplicates(session), [session]);
   const keepsIcons = useDetailLevel(canvas, frame);

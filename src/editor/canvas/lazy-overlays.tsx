@@ -1,8 +1,10 @@
 import { Suspense } from "react";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { useCanvas } from "./canvas-context.ts";
+import { widthKeySlice } from "./edges/sync-line-traffic.ts";
 import { useMarkedChanges } from "./use-marked-changes.ts";
 
 const Dots = lazyComponent(async () => (await import("./playback-dots.tsx")).PlaybackDots, FailedOverlay);
@@ -21,6 +23,17 @@ const RateEditor = lazyComponent(
   async () => (await import("./insert/rate-editor.tsx")).RateEditor,
   () => <FailedOverlay />,
 );
+
+const WidthKey = lazyComponent(
+  async () => (await import("./edges/width-key.tsx")).WidthKey,
+  () => null,
+);
+
+export function WidthKeyHost() {
+  const hasKey = useUi(widthKeySlice, (entries) => entries.length > 0);
+  const hasText = useCanvas(({ detail }) => detail === "full");
+  return <Suspense>{hasKey && hasText && <WidthKey />}</Suspense>;
+}
 
 export function RateEditorHost() {
   const id = useCanvas(({ rateEditorId }) => rateEditorId);

@@ -3,6 +3,7 @@ import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulat
 import type { RequestDot } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -36,7 +37,7 @@ export function PlaybackDots() {
       const { atMs, speed } = playback.getState();
       const { x, y, zoom } = tools.view.viewport();
       const { clientWidth: width, clientHeight: height } = canvas;
-      const { routes, boxes, groups } = tools.canvas.getState();
+      const { routes, boxes, groups, labels, detail } = tools.canvas.getState();
       const frameKey = `${atMs} ${speed} ${x} ${y} ${zoom} ${width} ${height}`;
       if (frameKey === lastFrameKey) return;
       lastFrameKey = frameKey;
@@ -45,6 +46,9 @@ export function PlaybackDots() {
       for (const dot of paths.dotsAt(atMs, speed, withHidden(routes, groups), withHidden(boxes, groups))) {
         drawDot(context, dot, { x: dot.x * zoom + x, y: dot.y * zoom + y }, radius, colors);
       }
+      // The dots pass behind the labels.
+      for (const box of detail === "full" ? [...labels.values()].flatMap(labelBoxes) : [])
+        context.clearRect(box.x * zoom + x, box.y * zoom + y, box.width * zoom, box.height * zoom);
     });
     return () => cancelAnimationFrame(frame);
   }, [tools, playback, traces, theme]);

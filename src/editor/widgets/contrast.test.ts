@@ -49,7 +49,7 @@ const NON_TEXT_PAIRS = [
     ["--panel", "--card", "--raised", "--canvas"],
   ),
   ...pairs(["--mark", "--load", "--near", "--over", "--bar"], ["--track"]),
-  ...pairs(["--connection", "--tag"], ["--canvas", "--card"]),
+  ...pairs(["--connection", "--flow", "--tag"], ["--canvas", "--card"]),
   // External components have the platform accent and no tint.
   ...pairs(["--platform"], ["--card"]),
   // Risk icons are on a tint.

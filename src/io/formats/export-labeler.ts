@@ -74,7 +74,7 @@ export function createExportLabeler(
       const shown = isSketch ? { ...unnamed, settings: userSettings(edge) } : unnamed;
       const routing = index.edges.get(edge.id) ?? routingOf(edge);
       const shownRouting = isSketch ? { ...routingOf(shown), mode: routing.mode } : routing;
-      const { strokeStyle, label } = edgeAppearance(design, shown, kindOf, shownRouting, undefined);
+      const { strokeStyle, label } = edgeAppearance(design, shown, kindOf, shownRouting);
       const numbers = edgeStepNumbers(design, catalog).get(edge.id);
       return {
         strokeStyle,

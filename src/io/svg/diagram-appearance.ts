@@ -12,16 +12,24 @@ import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { type NumberRow, numberRows, showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
 import { withChangeColor } from "#src/analysis/appearance/changed-edge.ts";
 import { dataLineOf } from "#src/analysis/appearance/data-line.ts";
-import {
-  type EdgeAppearance,
-  type EdgeState,
-  indexReports,
-  stateOfEdgesInto,
-} from "#src/analysis/appearance/edge-appearance.ts";
+import { type EdgeAppearance, type EdgeState, indexReports } from "#src/analysis/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabel } from "#src/analysis/appearance/edge-label.ts";
-import { enteringRate, groupAppearance, totalRate, worstEdgeState } from "#src/analysis/appearance/group-appearance.ts";
+import {
+  enteringRate,
+  groupAppearance,
+  mergedEdgeState,
+  totalRate,
+} from "#src/analysis/appearance/group-appearance.ts";
 import { journeyCard, type ShownJourney } from "#src/analysis/appearance/journey-card.ts";
 import { limitMarksOf } from "#src/analysis/appearance/limit-marks.ts";
+import { type LineAppearance, lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import {
+  journeyTrafficOf,
+  type LineRates,
+  lineRatesOf,
+  trafficWidths,
+  widthKeyOf,
+} from "#src/analysis/appearance/line-traffic.ts";
 import { drawnStyleOf } from "#src/analysis/appearance/styled-edges.ts";
 import type { MarkedChanges } from "#src/analysis/comparison/marks/marked-changes.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
@@ -76,8 +84,9 @@ export interface AppearanceOptions {
   readonly changes?: MarkedChanges | undefined;
 }
 
-export interface DrawnEdge extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
+export interface DrawnEdge extends Pick<EdgeAppearance, "strokeStyle"> {
   readonly edge: DesignEdge;
+  readonly line: LineAppearance;
   readonly label: EdgeLabel | null;
 }
 
@@ -95,19 +104,25 @@ export function diagramAppearance(
   const journey = isSketch ? null : (options.journey ?? null);
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
   const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.demandPerSecond);
-  const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
+  const shownJourney = fullReport && journey && !hasBlankMetrics ? findShownJourney(fullReport, journey) : null;
+  const journeyTraffic = journeyTrafficOf(shownJourney?.row);
+  const hasWidths = !isSketch && !hasBlankMetrics && (journey === null || journeyTraffic !== null);
+  const isWhatIf = marks.size > 0 || downNodeIds !== undefined;
+  const lineRates: LineRates = hasWidths
+    ? lineRatesOf(groups, { reportOf: (id) => index.edges.get(id), journey: journeyTraffic, isWhatIf })
+    : new Map();
+  const widths = trafficWidths(lineRates);
+  const stateOf = ({ id, target, drawnOnly }: DesignEdge, hasWidth: boolean): EdgeState => {
     if (downNodeIds?.has(target) === true || isMarkedDown(marks.get(target))) return "down";
     if (isSketch || hasBlankMetrics || drawnOnly === true) return "normal";
-    if (marks.get(target)?.role === "cause") return "over";
-    const state = stateOfEdgesInto(index.nodes.get(target));
-    return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
+    if (index.nodes.get(target)?.availability === 0) return "down";
+    return !hasWidth && journey?.path.edgeIds.has(id) === true ? "highlighted" : "normal";
   };
   // A failure or a change can move the first limit.
   const hasLimit = fullReport !== null && !hasBlankMetrics && marks.size === 0;
   const limits = hasLimit
     ? limitMarksOf(design, fullReport, firstLimitOf(design.shown?.main ?? design, fullReport))
     : null;
-  const shownJourney = fullReport && journey && !hasBlankMetrics ? findShownJourney(fullReport, journey) : null;
   const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
     const { id } = node;
     const metrics = index.nodes.get(id);
@@ -155,24 +170,33 @@ export function diagramAppearance(
     journey,
     fullReport,
     rateOf,
+    widthKey: isWhatIf ? [] : widthKeyOf(lineRates),
     drawnEdge(edge: DesignEdge, minScale: number, hasLabel: boolean): DrawnEdge {
       const merged = groups.merged.get(edge.id);
-      const rate = options.hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
+      const journeyRate = merged ? undefined : journeyTraffic?.rates.get(edge.id);
+      const totalIfAll = options.hasAllNumbers ? totalRate(merged ?? [edge], rateOf) : null;
+      const isLabeled = options.hasAllNumbers || journeyTraffic?.changedEdgeIds.has(edge.id);
+      const rate = journeyRate !== undefined && isLabeled ? journeyRate : totalIfAll;
       const label = edgeLabel(design, edge, index.edges.get(edge.id), {
         hasMetrics: !isSketch,
         isQuiet: !options.hasAllNumbers,
         hitRatio: null,
         isCut: false,
         hasWrites: journey?.isWrite === true && journey.path.edgeIds.has(edge.id),
+        hasJourneyRate: journeyRate !== undefined,
         merged,
         isSketch,
         rate: rate !== null && formatRate(rate),
         minScale,
       });
+      const colored = withChangeColor(edge, options.changes?.markers.get(edge.id)?.changeType);
+      const strokeStyle = drawnStyleOf(design, catalog, edge.id);
+      const width = widths.get(edge.id);
+      const state = mergedEdgeState((merged ?? [edge]).map((each) => stateOf(each, width !== undefined)));
       return {
-        edge: withChangeColor(edge, options.changes?.markers.get(edge.id)?.changeType),
-        strokeStyle: drawnStyleOf(design, catalog, edge.id),
-        state: worstEdgeState((merged ?? [edge]).map(stateOf)),
+        edge: colored,
+        strokeStyle,
+        line: lineAppearance(colored, strokeStyle, state, width),
         label: hasLabel ? label : null,
       };
     },

@@ -13,6 +13,8 @@ import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { styleValues } from "#src/core/design/style/style.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
+import { reportOf } from "#tests/support/io/sample-designs.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { drawDiagram, renderSvg } from "./render-svg.ts";
 
 /** Three services in a row, 400 units apart. The second call is async. */
@@ -42,8 +44,19 @@ test.each([
 test("a colored line still shows its mode and state", () => {
   const style = { color: "green" } as const;
   expect(lineAppearance(style, "double", "normal").isDouble).toBe(true);
-  expect(lineAppearance(style, "dashed", "over")).toMatchObject({ ink: "greenInk", stateInk: "over", dashes: [4, 5] });
+  expect(lineAppearance(style, "dashed", "normal", 9)).toMatchObject({ ink: "greenInk", width: 9, dashes: [8, 4] });
   expect(lineAppearance({ ...style, dash: "solid" }, "solid", "down")).toEqual(lineAppearance({}, "solid", "down"));
+});
+
+test("an image with metrics has traffic widths and their key, even without a legend", () => {
+  const design = sketchFrom("users reads 1000/s -> api\napi -> search: 1%\napi -> ledger: x0");
+  const render = (isSketch: boolean): string =>
+    renderSvg(design, catalog, reportOf(design), { theme: "light", withSource: false, isSketch });
+  const widths = render(false).matchAll(new RegExp(`stroke="${palettes.light.flow}" stroke-width="(.+?)"`, "g"));
+  expect(Array.from(widths, ([, width]) => Number(width))).toEqual([13.6, 2.6, 13.6, 7.1, 2.6]);
+  expect(render(false)).toContain(">200/s<");
+  expect(render(false)).toMatch(/stroke-width="1.25"[^>]* opacity="0.45"/);
+  expect(render(true)).not.toContain(palettes.light.flow);
 });
 
 test("the legend omits a pattern that a connection of another mode has", () => {

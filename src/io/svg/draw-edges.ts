@@ -1,6 +1,5 @@
-import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/analysis/appearance/edge-label.ts";
-import { labelInk, lineAppearance, visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
+import { labelInk, lineLayer, visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
 import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
 import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
@@ -26,8 +25,8 @@ interface EdgeContext {
   readonly palette: DiagramPalette;
   readonly zoom: number;
   readonly textScale: number;
-  /** Shrinks an enlarged label that has no space, instead of omitting it. */
-  readonly keepsLabels: boolean;
+  /** The treatment of an enlarged label that has no space near its line. */
+  readonly ifNoSpace: "move" | "shrink" | "omit";
 }
 
 export interface DrawnEdges {
@@ -45,22 +44,21 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
   const { routes, cards, decorationsOf, obstacles, palette, zoom, textScale } = context;
   const shapes = new Map(edges.flatMap(({ edge, label }) => (label ? [[edge.id, edgeLabelShapes(label)]] : [])));
   const containers = context.containers.map(({ box }) => box);
+  const ifNoSpace = textScale === 1 ? "move" : context.ifNoSpace;
   const labels =
-    context.keepsLabels && textScale > 1
+    ifNoSpace === "shrink"
       ? fitLabels(routes, shapes, obstacles, containers)
-      : placeLabels(routes, shapes, obstacles, textScale === 1 ? "cover" : "leave-out", containers);
+      : placeLabels(routes, shapes, obstacles, ifNoSpace === "move" ? "cover" : "leave-out", containers);
   const below: string[] = [];
   const above: string[] = [];
   const boxes = [...labels.values()].flatMap(labelBoxes);
-  for (const drawn of edges.toSorted(ascending(({ state }) => edgeLayers[state]))) {
-    const { edge, strokeStyle, state, label } = drawn;
+  for (const drawn of edges.toSorted(ascending(({ line }) => lineLayer(line)))) {
+    const { edge, line, label } = drawn;
     const [route, placement] = [routes.get(edge.id), labels.get(edge.id)];
     if (route === undefined) continue;
     const points = visiblePoints(edge, route.points, cards, [edge.source, edge.target].map(decorationsOf));
     boxes.push(...points.map(pointBox));
-    below.push(
-      marksToSvg(lineMarks({ ...route, points }, lineAppearance(edge, strokeStyle, state), palette, 1 / zoom)),
-    );
+    below.push(marksToSvg(lineMarks({ ...route, points }, line, palette, 1 / zoom)));
     if (label?.text && placement) {
       below.push(drawLeaderLine(placement, palette));
       above.push(drawLabel(drawn, label, placement, palette));
@@ -69,27 +67,26 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
       above.push(marksToSvg(stepMarks(labelAnchor(edge, route, placement), label.step, palette, label.stepScale)));
   }
   const omittedLabels = edges.flatMap(({ edge: { id, source, target }, label }) =>
-    label?.text && !labels.has(id) ? { source, target, label: label.text } : [],
+    label?.text && !label.isOptional && !labels.has(id) ? { source, target, label: label.text } : [],
   );
   return { below, above, labels, boxes, omittedLabels };
 }
 
 function drawLabel(
-  { edge, state }: DrawnEdge,
+  { edge }: DrawnEdge,
   { step }: EdgeLabel,
   { center, shape }: LabelPlacement<LabelShape>,
   palette: DiagramPalette,
 ): string {
   const { lines, scale } = shape;
-  const [fill, stroke, ink] =
-    state === "over"
-      ? [palette.overWash, palette.over, palette.overText]
-      : [palette.panel, palette.line, palette[labelInk(edge)]];
+  const ink = palette[labelInk(edge)];
   const size = labelFont.size * scale;
   const middleOf = (line: number): number => center.y + (line - (lines.length - 1) / 2) * labelFont.lineHeight * scale;
   return [
     "<g>",
-    step === "" ? svgRect(boxAround(center, shape), 11 * scale, `fill="${fill}" stroke="${stroke}"`) : "",
+    step === ""
+      ? svgRect(boxAround(center, shape), 11 * scale, `fill="${palette.panel}" stroke="${palette.line}"`)
+      : "",
     ...lines.map((line, index) =>
       svgText(center.x, baselineAt(middleOf(index), size), line, { size, ink, align: "middle" }),
     ),

@@ -43,7 +43,7 @@ function countLabels(design: Design, report: AnalysisReport): number {
   const index = indexReports(report);
   const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
   return [...design.edges.values()].filter(
-    (edge) => edgeAppearance(design, edge, kindOf, index.edges.get(edge.id), undefined).label !== "",
+    (edge) => edgeAppearance(design, edge, kindOf, index.edges.get(edge.id)).label !== "",
   ).length;
 }
 

@@ -2,14 +2,15 @@ import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts
 import { riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/analysis/appearance/edge-appearance.ts";
-import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import { type LineAppearance, lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import type { WidthKeyEntry } from "#src/analysis/appearance/line-traffic.ts";
 import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import { categoryColors, type DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/analysis/appearance/tile-shapes.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { DrawnEdge } from "./diagram-appearance.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBars } from "./draw-card-metrics.ts";
@@ -23,6 +24,7 @@ interface LegendSubjects {
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];
   readonly edges: readonly DrawnEdge[];
+  readonly widthKey: readonly WidthKeyEntry[];
   readonly hasOutsideCounts: boolean;
   /** Null if no journey is highlighted. */
   readonly journeyName: string | null;
@@ -33,6 +35,8 @@ export interface LegendEntry {
   /** The symbol's SVG. It starts at the origin and is `symbolHeight` high. */
   readonly symbol: string;
   readonly width: number;
+  /** True if the diagram can't be read without it, so that it also appears if the legend is off. */
+  readonly isRequired?: boolean;
 }
 
 export const symbolHeight = 20;
@@ -74,15 +78,15 @@ function meaningfulStrokes(edges: readonly DrawnEdge[]): readonly string[] {
 
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
 export function legendEntries(
-  { level, cards, containers, edges, journeyName, hasOutsideCounts }: LegendSubjects,
+  { level, cards, containers, edges, widthKey, journeyName, hasOutsideCounts }: LegendSubjects,
   palette: DiagramPalette,
   backdrop: DiagramPalette,
 ): readonly LegendEntry[] {
-  const line = (label: string, { strokeStyle, state }: Omit<EdgeAppearance, "label">): LegendEntry => {
+  const line = (label: string, appearance: LineAppearance): LegendEntry => {
     const points = [0, 34].map((x) => ({ x, y: symbolHeight / 2 }));
     return {
       label,
-      symbol: marksToSvg(lineMarks({ points }, lineAppearance({}, strokeStyle, state), backdrop)),
+      symbol: marksToSvg(lineMarks({ points }, appearance, backdrop)),
       width: 34,
     };
   };
@@ -91,6 +95,9 @@ export function legendEntries(
     symbol: drawBars({ x: 0, y: 8, width: 34, height: 4 }, bars, backdrop),
     width: 34,
   });
+  const hasWidths = edges.some(({ line }) => line.ink === "flow");
+  const sampleWidth = (style: DrawnEdge["strokeStyle"]): number | undefined =>
+    hasWidths && (style === "solid" || style === "dashed") ? 3 : undefined;
   const categories = cards.map(({ card }) => card.category);
   const strokeStyles = meaningfulStrokes(edges);
   const barStates = cards.flatMap(({ card }) =>
@@ -100,15 +107,22 @@ export function legendEntries(
     .map(({ severity }) => severity)
     .filter((severity) => severity && riskIcons[severity]);
   const entries: (LegendEntry | false)[] = [
+    ...widthKey.map(({ rate, width }) => ({
+      ...line(formatRate(rate), lineAppearance({ heads: "none" }, "solid", "normal", width)),
+      isRequired: true,
+    })),
     ...usedKeys(categoryLabels, categories).map((category) => categoryEntry(category, palette)),
     hasMetricText(level) &&
       cards.some(({ card }) => card.state !== "down" && !card.isAnalyzed && sheetCount(card.machineCount) > 0) &&
       stackEntry(palette),
     ...usedKeys(strokeLabels, strokeStyles).map((strokeStyle) =>
-      line(strokeLabels[strokeStyle], { strokeStyle, state: "normal" }),
+      line(strokeLabels[strokeStyle], lineAppearance({}, strokeStyle, "normal", sampleWidth(strokeStyle))),
     ),
     journeyName !== null &&
-      line(`${journeyName}: rate, time, and share of latency at each step`, { strokeStyle: "solid", state: "journey" }),
+      line(
+        `${journeyName}: rate, time, and share of latency at each step`,
+        lineAppearance({}, "solid", hasWidths ? "normal" : "highlighted", sampleWidth("solid")),
+      ),
     ...usedKeys(barLabels, barStates).map((state) => barEntry(barLabels[state], [{ state, fill: barFills[state] }])),
     cards.some(({ card }) => card.shardBars !== null) &&
       barEntry(
@@ -124,6 +138,7 @@ export function legendEntries(
       label: outsideLabel,
       symbol: drawOutsideCount({ x: 0, y: 0, width: 30, height: 21 }, "n", palette),
       width: 30,
+      isRequired: true,
     },
   ];
   return entries.filter((entry) => entry !== false);

@@ -55,7 +55,7 @@ import { printedCard } from "./printed-card.ts";
 import { isSmallNote, shortenNote } from "./small-notes.ts";
 import { backdropOf, svgRoot } from "./svg-root.ts";
 import { boxAttributes, escapeXml, svgPill } from "./svg-text.ts";
-import { drawOutsideCount, outsideLabel, viewTitle } from "./view-labels.ts";
+import { drawOutsideCount, viewTitle } from "./view-labels.ts";
 
 const size = 12.5;
 const height = 20;
@@ -116,7 +116,7 @@ export function renderSvg(
 ): string {
   const drawn = drawDiagram(design, catalog, report, options);
   const { backdrop } = drawn;
-  const legend = drawn.legend.filter(({ label }) => options.hasLegend || label === outsideLabel);
+  const legend = drawn.legend.filter(({ isRequired }) => options.hasLegend || isRequired);
   const title = joinNonEmpty(
     [
       options.title,
@@ -140,6 +140,8 @@ export function renderSvg(
 /** Positions are in canvas units. */
 export interface DrawnDiagram extends Pick<DrawnEdges, "labels" | "omittedLabels"> {
   readonly cards: BoxesById;
+  /** The boxes of the cards' stacks and tags. */
+  readonly decorations: readonly Box[];
 
   /** The SVG elements. */
   readonly body: string;
@@ -246,6 +248,7 @@ export function drawDiagram(
       annotation.type === "note" || (annotation.type === "text" && !isShapeAnnotation(annotation)) ? [box] : [],
     ),
   ];
+  const inColumn = isSketch || options.hasAllNumbers ? "shrink" : "move";
   const edgeContext = {
     routes,
     cards: scene.nodeBoxes,
@@ -255,8 +258,8 @@ export function drawDiagram(
     palette: backdrop,
     zoom,
     textScale,
-    keepsLabels: fitsColumn,
-  };
+    ifNoSpace: fitsColumn ? inColumn : "omit",
+  } as const;
   const { below, above, labels, boxes: edgeBoxes, omittedLabels } = drawEdges(edges, edgeContext);
   const tagObstacles = changed ? [...obstacles, ...[...labels.values()].flatMap(labelBoxes)] : [];
   const marked = changed
@@ -287,6 +290,7 @@ export function drawDiagram(
     cards: cards.filter(({ node }) => !isShape(node)),
     containers,
     edges,
+    widthKey: appearance.widthKey,
     hasOutsideCounts: outsideCounts.length > 0,
     journeyName: journey?.name ?? null,
   };
@@ -331,6 +335,7 @@ export function drawDiagram(
     textScale,
     legend: legendEntries(subjects, palette, backdrop),
     cards: scene.nodeBoxes,
+    decorations: decorationBounds,
     labels,
     smallNotes: smallNotes.map(({ annotation }) => annotation),
     omittedLabels,

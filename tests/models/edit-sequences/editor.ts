@@ -377,7 +377,15 @@ export class Editor {
         const journeyId = this.rowId(step.journey);
         const count = scaled(step.journey.own[step.link.to] ?? 1);
         if (journeyId === null) return false;
-        const own = { journeyId, perSecond: 0, isSet: false, count: null, cell: null };
+        const own = {
+          journeyId,
+          perSecond: 0,
+          shownPerSecond: 0,
+          isLabeled: false,
+          isSet: false,
+          count: null,
+          cell: null,
+        };
         this.report(applyRate(session, edge, `x${count}`, own));
         return this.note(
           `Canvas, with ${step.journey.service} ${step.journey.operation}s selected: ${keyOf(step.link)} = x${count}`,

@@ -168,7 +168,7 @@ describe("alternatives", () => {
     );
     expect(before && conditionSource(before)).toBe("guessed from the diagram");
     expect(after && conditionSource(after)).toBe("set in this design");
-    expect(after && edgeAppearance(design, after, () => undefined, undefined, undefined).label).toBe("every request");
+    expect(after && edgeAppearance(design, after, () => undefined, undefined).label).toBe("every request");
   });
 });
 

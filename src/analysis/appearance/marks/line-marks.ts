@@ -2,7 +2,7 @@ import { arrowScalesAt, arrowSize, headLength, headPaths } from "#src/core/desig
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
 import type { Polyline } from "#src/core/design/geometry/polyline.ts";
-import { type LineAppearance, shaftOf, tipsOf } from "../line-appearance.ts";
+import { doubleLineWidth, type LineAppearance, shaftOf, tipsOf } from "../line-appearance.ts";
 import type { DiagramPalette } from "../palette.ts";
 import { type Mark, mark } from "./mark.ts";
 
@@ -10,10 +10,8 @@ interface DrawnRoute extends Partial<Pick<EdgeRoute, "sharedEnd" | "branch">> {
   readonly points: Polyline;
 }
 
-/** Requests that pile up on the way to an overloaded component. */
-export function beadAttributes({ width }: LineAppearance): Mark["attributes"] {
-  return { strokeWidth: width + 4.6, strokeDasharray: "0 17", strokeDashoffset: -11, strokeLinecap: "round" };
-}
+/** Keep this in sync with `edge.module.css`. */
+const fadedOpacity = 0.45;
 
 /** The path starts at the trunk, so that overlapping dashes are in step. */
 export function linePath({ points, sharedEnd }: DrawnRoute, line: LineAppearance): string {
@@ -33,25 +31,25 @@ export function lineMarks(
   const { points, branch = points } = route;
   const scales = arrowScalesAt(unitsPerPixel);
   const width = line.width + arrowSize.line * (scales.line - 1);
-  const [ink, stateInk] = [palette[line.ink], palette[line.stateInk]];
+  const ink = palette[line.ink];
+  const opacity = line.isFaded ? fadedOpacity : undefined;
   const marks: Mark[] = [];
   const stroke = (color: string, strokeWidth: number, rest?: Mark["attributes"]) =>
     marks.push(mark("path", { d: path, fill: "none", stroke: color, strokeWidth, ...rest }));
 
-  if (line.glowOpacity > 0) stroke(stateInk, width + 6.8, { d: roundedPath(branch), opacity: line.glowOpacity });
+  if (line.glowOpacity > 0) stroke(palette.brand, width + 6.8, { d: roundedPath(branch), opacity: line.glowOpacity });
   if (line.isDouble) {
-    stroke(ink, width + 3.25 * scales.head);
+    stroke(ink, width + doubleLineWidth * scales.head, { opacity });
     stroke(palette.canvas, 2.3 * scales.head);
   } else {
     const strokeDasharray = line.dashes?.map((length) => round(length * scales.line)).join(" ");
-    stroke(ink, width, { strokeLinecap: "round", strokeDasharray });
+    stroke(ink, width, { strokeLinecap: line.cap, strokeDasharray, opacity });
   }
-  if (line.state === "over") stroke(stateInk, width, beadAttributes(line));
-  const size = round(headLength(line.width, unitsPerPixel));
+  const size = round(headLength(line.width, unitsPerPixel, line.headShape));
   for (const { x, y, degrees } of tipsOf(points, line)) {
     const transform = `translate(${round(x)} ${round(y)}) rotate(${round(degrees)}) scale(${size})`;
-    const head = { d: headPaths[line.headShape], transform };
-    if (line.headShape === "filled") marks.push(mark("path", { ...head, fill: ink }));
+    const head = { d: headPaths[line.headShape], transform, opacity };
+    if (line.headShape !== "open") marks.push(mark("path", { ...head, fill: ink }));
     else stroke(ink, 0.18, { ...head, strokeLinecap: "round", strokeLinejoin: "round" });
   }
   return marks;

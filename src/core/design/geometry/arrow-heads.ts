@@ -5,6 +5,7 @@ import { directionOf, moveAlong } from "./polyline.ts";
 /** SVG paths for arrowheads. Each is one unit long and points right, with its tip at the origin. */
 export const headPaths = {
   filled: "M0 0L-1 .54L-1 -.54Z",
+  wide: "M0 0L-1 .7L-1 -.7Z",
   open: "M-1 .5L0 0L-1 -.5",
 } as const;
 
@@ -22,9 +23,11 @@ export function arrowScalesAt(unitsPerPixel: number): { readonly line: number; r
   return { line: Math.min(units, Math.sqrt(2 * units), 6), head: Math.min(Math.sqrt(units), 2.5) };
 }
 
-/** The arrowhead grows by twice the amount that the stroke exceeds the normal width. */
-export function headLength(width: number, unitsPerPixel = 1): number {
-  return arrowSize.head * arrowScalesAt(unitsPerPixel).head + 2 * (width - arrowSize.line);
+/** How much longer an arrowhead gets for each unit of extra stroke. A wide head stays short, to fit between cards. */
+export const headGrowths: Readonly<Record<HeadShape, number>> = { filled: 2, wide: 0.65, open: 2 };
+
+export function headLength(width: number, unitsPerPixel = 1, shape: HeadShape = "filled"): number {
+  return arrowSize.head * arrowScalesAt(unitsPerPixel).head + headGrowths[shape] * (width - arrowSize.line);
 }
 
 /** The position of an arrowhead and its direction, in degrees clockwise from the positive x-axis. */

@@ -25,8 +25,8 @@ export interface LabelSize extends Size {
   readonly at?: number | undefined;
   /** A step's disc, which goes on the edge with the text beside it. */
   readonly disc?: Size;
-  /** Keeps the label on or beside its edge, because its text doesn't tell which edge it belongs to. */
-  readonly isAttached?: boolean;
+  /** Cards repeat the text, so the label yields to others, and is left out if there's no space near its edge. */
+  readonly isOptional?: boolean;
   readonly isAbbreviated?: boolean;
 }
 
@@ -85,7 +85,7 @@ interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
 }
 
 /**
- * Places edge labels greedily, in the order of `labels`, but those that the user placed first.
+ * Places edge labels greedily, in the order of `labels`, but those that the user placed first, and optional ones last.
  * Each label lists its ways to wrap, best first.
  *
  * A label belongs on its edge's own branch, never on a trunk.
@@ -108,10 +108,10 @@ export function placeLabels<Shape extends LabelSize>(
   // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
   const segmentCounter = createBoxCounter([...routes.values()].flatMap(({ points }) => segmentBoxes(points)));
   const placements = new Map<string, LabelPlacement<Shape>>();
-  for (const [id, shapes] of [...labels].sort(ascending(([, [first]]) => Number(first?.at === undefined)))) {
+  for (const [id, shapes] of [...labels].sort(ascending(([, [first]]) => placingOrder(first)))) {
     const route = routes.get(id);
     if (route === undefined) continue;
-    const { at, disc, isAttached = false } = shapes[0] ?? {};
+    const { at, disc, isOptional = false } = shapes[0] ?? {};
     const segments = segmentsOf(route, at);
     const ownSegments = segmentBoxes(route.branch);
     const countOtherEdges = (area: Area) =>
@@ -129,7 +129,7 @@ export function placeLabels<Shape extends LabelSize>(
         const boxes = labelBoxes(candidate);
         if (!boxes.every((box) => occupied.isFree(areaOf(box)))) continue;
         const covered = candidate.shape.width === 0 ? 0 : countCovered(area);
-        if (covered > 0 && ifNoSpace === "leave-out" && !isAttached) continue;
+        if (covered > 0 && ifNoSpace === "leave-out" && !isOptional) continue;
         const cost = candidate.cost + edgeOverlapPenalty * covered + sumBy(boxes, penaltyOf);
         if (best === null || cost < best.cost) best = { ...candidate, cost };
       }
@@ -138,19 +138,24 @@ export function placeLabels<Shape extends LabelSize>(
     let best = findBestFree(candidatesOnEdge(segments, shapes));
     const isFixed = at !== undefined && disc === undefined;
     const isOnEdge = isFixed || (best !== null && best.cost < edgeOverlapPenalty);
-    const maxDistance = isAttached ? 0 : maxDistances[ifNoSpace];
+    const maxDistance = maxDistances[isOptional ? "leave-out" : ifNoSpace];
     for (let distance = 0; !isOnEdge && distance <= maxDistance; distance += searchStep) {
       const minCost = sidePenalty.base + sidePenalty.perUnit * distance;
       // Among many edges, a label covers some wherever it goes.
       if (best !== null && minCost >= Math.min(best.cost, 1.5 * edgeOverlapPenalty)) break;
       best = findBestFree(candidatesNextToEdge(segments, shapes, distance), best);
     }
-    if (ifNoSpace === "cover" || isFixed) best ??= findSmallestOverlap(segments, shapes, occupied);
+    if ((ifNoSpace === "cover" && !isOptional) || isFixed) best ??= findSmallestOverlap(segments, shapes, occupied);
     if (best === null) continue;
     placements.set(id, { center: best.center, shape: best.shape, anchor: best.anchor });
     for (const box of labelBoxes(best)) occupied.add(box);
   }
   return placements;
+}
+
+function placingOrder(shape: LabelSize | undefined): number {
+  if (shape?.at !== undefined) return 0;
+  return shape?.isOptional === true ? 2 : 1;
 }
 
 /** Returns the boxes of a label's text and its disc, if any. */

@@ -1,5 +1,4 @@
 import { useState } from "react";
-import { stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
 import {
   formatStepDuration,
   formatStepTime,
@@ -95,7 +94,7 @@ interface StepRowProps {
 function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
   const { nodeId, visits, addedMs, hiddenMs, startMs } = step;
   const name = useSession(({ design }) => nodeName(design, nodeId));
-  const isOverloaded = useSession(({ report }) => stateOfEdgesInto(itemById(report?.nodes ?? [], nodeId)) === "over");
+  const isOverloaded = useSession(({ report }) => itemById(report?.nodes ?? [], nodeId)?.state === "overloaded");
   const percentOf = (ms: number): string => `${(100 * ms) / totalMs}%`;
   return (
     <div className={styles["step"]} data-slowest={isSlowest || undefined}>

@@ -1,6 +1,5 @@
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
 import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -12,21 +11,21 @@ import { isEdgeOffSlide, isUnchangedEdge } from "./canvas-edge-appearance.ts";
 import styles from "./edge.module.css";
 import { type BundleStyle, type EdgeBundle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 import { lineClassName, lineProps } from "./edge-line.tsx";
-import { useEdgeStateLookup } from "./use-edge-state-lookup.ts";
+import { useLineLookup } from "./use-line-lookup.ts";
 
 /** Renders many edges as a few SVG paths when zoomed out. Screen readers get the edges from the canvas outline. */
 export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edges: readonly FlowEdge[] }) {
   const { canvas } = useCanvasTools();
-  const stateOf = useEdgeStateLookup();
+  const lineOf = useLineLookup();
   const comparison = useUi(comparisonSlice);
   const slide = useUi(presentationSlice);
   const edgeStyles = new Map<string, BundleStyle>();
   for (const { id, source, target, data, selected = false } of edges) {
     if (data === undefined) continue;
-    const line = lineAppearance(data.record, canvas.getState().routes.get(id)?.style ?? "solid", stateOf(data.record));
+    const line = lineOf(data.record, canvas.getState().routes.get(id)?.style ?? "solid");
     edgeStyles.set(id, {
-      // A bundle has no glow, so its line takes the state's color.
-      line: line.state === "normal" ? line : { ...line, ink: line.stateInk },
+      // A bundle has no glow, so its line takes the highlight's color.
+      line: line.state === "highlighted" ? { ...line, ink: "brand" } : line,
       isDimmed: isUnchangedEdge(comparison, id, target) || isEdgeOffSlide(slide, source, target),
       isSelected: selected,
     });
@@ -47,9 +46,9 @@ function BundleShape({ edgeStyle, ids }: Omit<EdgeBundle, "key">) {
     useShallow((state) => ids.map((id) => state.routes.get(id)).filter((route) => route !== undefined)),
   );
   const unitsPerPixel = useUnitsPerPixel();
-  const lines = useMemo(() => linesPath(routes), [routes]);
   // The bundle's key covers every field of the line, so its first value stays valid.
   const [line] = useState(edgeStyle.line);
+  const lines = useMemo(() => linesPath(routes, line), [routes, line]);
   const heads = useMemo(() => headsPath(routes, line, unitsPerPixel), [routes, line, unitsPerPixel]);
   return (
     <g

@@ -2,7 +2,7 @@ import type { EdgeProps } from "@xyflow/react";
 import { memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { withChangeColor } from "#src/analysis/appearance/changed-edge.ts";
-import { disturbedHitRatio, stateOfEdgesInto } from "#src/analysis/appearance/edge-appearance.ts";
+import { disturbedHitRatio } from "#src/analysis/appearance/edge-appearance.ts";
 import { labelAnchor, stepOfEdges } from "#src/analysis/appearance/edge-label.ts";
 import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
 import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
@@ -29,17 +29,18 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import type { CanvasState } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
 import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../react-flow-nodes.ts";
 import { edgeReport, nodeReport } from "../report-by-id.ts";
 import { describeEdgeForScreenReader } from "../text/screen-reader-text.ts";
 import { useMarkedChanges } from "../use-marked-changes.ts";
 import {
-  blastEdgeState,
   displayedEdgeState,
+  isDownInOutage,
+  isDownLive,
   isEdgeOffSlide,
   isUnchangedEdge,
-  liveEdgeState,
 } from "./canvas-edge-appearance.ts";
 import { startConnection } from "./connect-gesture.ts";
 import styles from "./edge.module.css";
@@ -48,11 +49,12 @@ import { EdgeLabels, StepDisc, shownLabel } from "./edge-labels.tsx";
 import { EdgeLine, lineProps } from "./edge-line.tsx";
 import { BendHandle, Handle, LabelHandle } from "./line-handles.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
+import { lineWidthsSlice } from "./sync-line-traffic.ts";
 import { isBundled } from "./use-edge-bundling.ts";
 import { useEdgeHover } from "./use-edge-hover.ts";
 import { useVisiblePoints } from "./use-visible-points.ts";
 
-/** Renders a connection. By default, its dashes show the call mode, and its color the journey or a failing target. */
+/** Renders a connection. By default, its dashes show the call mode, and its width the traffic. */
 export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected }: EdgeProps<FlowEdge>) {
   const route = useCanvas((state) => state.routes.get(id));
   if (route === undefined || data === undefined) return null;
@@ -64,7 +66,7 @@ const journeyKeyOf = memoize((journeys: Design["journeys"]): string =>
   JSON.stringify([...journeys.values()].map(({ id, name, route }) => [id, name, route])),
 );
 
-/** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
+/** Selects what a connection shows. None of it changes with the load. */
 function sessionFactsOf(state: SessionState, edge: DesignEdge) {
   const { id, source, target } = edge;
   const { design, headline } = state;
@@ -78,7 +80,7 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
     isSoleSelection: state.selectedEdges.has(id) && state.selectedNodes.size + state.selectedEdges.size === 1,
     sourceName: nameOf(design, source),
     targetName: nameOf(design, target),
-    targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
+    isTargetDown: hasMetrics && nodeReport(headline, target)?.availability === 0,
     step: stepOfEdges(design, [edge]),
     // The label depends on these.
     journeys: journeyKeyOf(design.journeys),
@@ -89,6 +91,13 @@ function sessionFactsOf(state: SessionState, edge: DesignEdge) {
     conditionByJourney,
     hitRatio,
   };
+}
+
+/** Returns where a connection shows the selected journey's rate, or null if it has none. */
+function journeyRateDisplay(state: CanvasState, id: string): "label" | "hover" | null {
+  const rate = state.journeyRates.get(id);
+  if (rate === undefined) return null;
+  return rate.isLabeled && shownLabel(state, id) !== undefined ? "label" : "hover";
 }
 
 interface EdgeBodyProps {
@@ -106,38 +115,40 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const isFar = useCanvas((state) => state.size === "far" || isBundled(state));
   const isInsertTarget = useCanvas((state) => state.insertInto === id);
   const isEditing = useCanvas((state) => state.renaming === id);
-  const liveState = useUi(playbackSlice, ({ live }) => liveEdgeState(live, record));
+  const isDownAtPlayhead = useUi(playbackSlice, ({ live }) => isDownLive(live, record));
   const hitRatio = useUi(playbackSlice, ({ live }) => disturbedHitRatio(report, live));
   const isCutLive = useUi(playbackSlice, ({ live }) => live?.cutEdges.has(id) === true);
-  const blastState = useUi(blastRadiusSlice, (blast) => blastEdgeState(blast, record));
+  const isDownInPreview = useUi(blastRadiusSlice, (blast) => isDownInOutage(blast, record));
   const isCut = useUi(blastRadiusSlice, (blast) => blast?.cutEdges.has(id) === true) || isCutLive;
   const isOnJourney = useUi(journeyHighlightSlice, (highlight) => highlight?.path?.edgeIds.has(id));
   const hasWrites = useUi(journeyHighlightSlice, (highlight) => writesOver(highlight, id));
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) === true);
   const isUnchanged = useUi(comparisonSlice, (comparison) => isUnchangedEdge(comparison, id, target));
   const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
-  const hasPill = useCanvas((state) => state.journeyRates.has(id) && shownLabel(state, id) !== undefined);
+  const rateDisplay = useCanvas((state) => journeyRateDisplay(state, id));
+  const trafficWidth = useUi(lineWidthsSlice, (widths) => widths.get(id));
   const points = useVisiblePoints(record, route.points, isFar);
 
   const { hasMetrics, step } = facts;
   const isDimmed = isUnchanged || isOffSlide;
-  const targetState = blastState ?? liveState ?? facts.targetState;
-  const state = displayedEdgeState(facts.modeled, targetState, isOnJourney === true || isOutlined);
+  const isDown = isDownInPreview || (isDownAtPlayhead ?? facts.isTargetDown);
+  const isHighlighted = isOutlined || (isOnJourney === true && trafficWidth === undefined);
+  const state = displayedEdgeState(facts.modeled, isDown, isHighlighted);
   const { label, guess } = edgeTextOf(design, record, report, {
     hasMetrics,
     isQuiet: true,
     hitRatio,
     isCut,
     hasWrites,
-    hasJourneyRate: hasPill,
+    hasJourneyRate: rateDisplay !== null,
   });
   const text = joinNonEmpty([label, guess && `guessed: ${guess}`], ", ");
   const changeType = useMarkedChanges(({ markers }) => markers.get(id)?.changeType);
   const line = useMemo(
-    () => lineAppearance(withChangeColor(record, changeType), route.style, state),
-    [record, changeType, route.style, state],
+    () => lineAppearance(withChangeColor(record, changeType), route.style, state, trafficWidth),
+    [record, changeType, route.style, state, trafficWidth],
   );
-  const offersRate = hasMetrics && !hasPill && !facts.isReadOnly;
+  const offersRate = hasMetrics && rateDisplay !== "label" && !facts.isReadOnly;
   const { isHovered, hasMoved, hover } = useEdgeHover(offersRate);
   const hasHandles = !isFar && !facts.isReadOnly && (selected || text + step !== "");
   const hasHalo = !isFar || selected;
@@ -162,14 +173,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
         {...hover}
       >
         {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
-        <EdgeLine
-          points={points}
-          route={route}
-          isSelected={selected}
-          isDimmed={isDimmed}
-          line={line}
-          isLive={liveState !== null}
-        />
+        <EdgeLine points={points} route={route} isSelected={selected} isDimmed={isDimmed} line={line} />
         {isFar ? null : <path className={styles["hit"]} d={path} />}
         {hasHandles ? <EdgeHandles record={record} route={route} selected={facts.isSoleSelection} /> : null}
         {step === "" ? null : (
@@ -189,7 +193,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
           hover={offersRate && hasMoved ? hover : undefined}
           edges={hasMetrics && !isCut ? [record] : []}
           isSelected={selected}
-          isAlert={state === "over" || isCut}
+          isAlert={isCut}
           isDimmed={isDimmed}
         />
       )}

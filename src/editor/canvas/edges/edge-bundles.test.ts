@@ -17,7 +17,7 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
   const styles = Object.entries<BundleStyle>({
     plain,
     same: { ...plain },
-    over: { ...plain, line: lineAppearance({}, "solid", "over") },
+    highlighted: { ...plain, line: lineAppearance({}, "solid", "highlighted") },
     dashed: { ...plain, line: lineAppearance({}, "dashed", "normal") },
     red: { ...plain, line: lineAppearance({ color: "red" }, "solid", "normal") },
     aside: { ...plain, isDimmed: true },
@@ -32,11 +32,12 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
     "red",
     "selected",
     "away",
-    "over",
+    "highlighted",
   ]);
 });
 
 test("linesPath follows each route, and headsPath adds an arrowhead in proportion to the cards", () => {
-  expect(linesPath([right, down])).toBe("M0 0L200 0M0 50L100 50L100 300");
+  expect(linesPath([right, down], plain.line)).toBe("M0 0L200 0M0 50L100 50L100 300");
+  expect(linesPath([right], lineAppearance({}, "solid", "normal", 13.6))).toBe("M0 0L185 0");
   expect(headsPath([right, down], plain.line, 10)).toBe("M180 10L200 0L180 -10M90 280L100 300L110 280");
 });

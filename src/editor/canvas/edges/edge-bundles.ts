@@ -1,5 +1,4 @@
-import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
-import { type LineAppearance, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
+import { type LineAppearance, lineLayer, shaftOf, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
 import { headLength } from "#src/core/design/geometry/arrow-heads.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
@@ -44,17 +43,18 @@ export function groupIntoBundles(
     getOrCreate(bundles, key, () => ({ key, edgeStyle, ids: [] })).ids.push(id);
   }
   return [...bundles.values()].sort(
-    ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : edgeLayers[edgeStyle.line.state])),
+    ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : lineLayer(edgeStyle.line))),
   );
 }
 
 const formatPoint = (x: number, y: number) => `${Math.round(x)} ${Math.round(y)}`;
 
-export function linesPath(routes: readonly EdgeRoute[]): string {
+/** A wide line ends inside its arrowheads, which it would otherwise hide. */
+export function linesPath(routes: readonly EdgeRoute[], line: LineAppearance): string {
   return routes
     .map(
       ({ points, sharedEnd }) =>
-        `M${fromSharedEnd(points, sharedEnd)
+        `M${fromSharedEnd(line.headShape === "wide" ? shaftOf(points, line) : points, sharedEnd)
           .map(({ x, y }) => formatPoint(x, y))
           .join("L")}`,
     )
@@ -63,13 +63,14 @@ export function linesPath(routes: readonly EdgeRoute[]): string {
 
 /** Returns one SVG path that draws all the edges' arrowheads. It can be filled or left open. */
 export function headsPath(routes: readonly EdgeRoute[], line: LineAppearance, unitsPerPixel: number): string {
-  const length = Math.ceil(headLength(line.width, unitsPerPixel));
+  const length = Math.ceil(headLength(line.width, unitsPerPixel, line.headShape));
+  const spread = line.headShape === "wide" ? 0.7 : 0.5;
   const tips = routes.flatMap(({ points }) => tipsOf(points, line));
   const heads = tips.map((tip) => {
     const radians = (tip.degrees * Math.PI) / 180;
     const [dx, dy] = [length * Math.cos(radians), length * Math.sin(radians)];
     const corner = (side: number) => formatPoint(tip.x - dx - side * dy, tip.y - dy + side * dx);
-    return `M${corner(0.5)}L${formatPoint(tip.x, tip.y)}L${corner(-0.5)}`;
+    return `M${corner(spread)}L${formatPoint(tip.x, tip.y)}L${corner(-spread)}`;
   });
   return heads.join("");
 }

@@ -41,7 +41,7 @@ interface EdgeLabelsProps extends LabelTextProps {
   readonly isSelected?: boolean;
   /** Makes the rate of a hovered label clickable. The handlers keep the label open while the pointer is on it. */
   readonly hover?: HoverHandlers | undefined;
-  readonly isAlert: boolean;
+  readonly isAlert?: boolean;
   readonly isDimmed: boolean;
 }
 
@@ -100,7 +100,8 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
   const placement = useCanvas((state) => shownLabel(state, id));
   const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
   const isSingle = edges.length === 1 && edges[0]?.id === id;
-  const pill = useCanvas(({ journeyRates }) => (isSingle ? journeyRates.get(id) : undefined));
+  const rate = useCanvas(({ journeyRates }) => (isSingle ? journeyRates.get(id) : undefined));
+  const pill = isExpanded || rate?.isLabeled ? rate : undefined;
   if (placement === undefined && !isExpanded) return null;
   const editedId = isSingle && (!isExpanded || props.isSelected === true || hover !== undefined) ? id : null;
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
@@ -175,5 +176,5 @@ function ExpandedText({ text, edges, editedId }: RateTextProps): ReactNode {
 }
 
 function withRate(text: string, rate: JourneyRate): string {
-  return joinNonEmpty([!showsRate(text, rate) && formatRate(rate.perSecond), text], ", ");
+  return joinNonEmpty([!showsRate(text, rate) && formatRate(rate.shownPerSecond), text], ", ");
 }

@@ -1,7 +1,6 @@
 import { type CSSProperties, memo, useLayoutEffect, useRef } from "react";
-import { edgeLayers } from "#src/analysis/appearance/edge-appearance.ts";
-import { type Ink, type LineAppearance, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
-import { beadAttributes, linePath } from "#src/analysis/appearance/marks/line-marks.ts";
+import { type Ink, type LineAppearance, lineLayer, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
+import { linePath } from "#src/analysis/appearance/marks/line-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
@@ -9,6 +8,7 @@ import {
   arrowScalesAt,
   arrowSize,
   type HeadShape,
+  headGrowths,
   headPaths,
 } from "#src/core/design/geometry/arrow-heads.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
@@ -20,12 +20,18 @@ import styles from "./edge.module.css";
 export const inkValue = (ink: Ink): string => `var(--${ink}, ${canvasPalette[ink]})`;
 
 /** Sets the variables that `edge.module.css` scales, to keep a line and its arrowheads visible at any zoom. */
-export function lineProps({ state, ink, width, dashes }: LineAppearance): {
+export function lineProps({ state, ink, isFaded, width, dashes, headShape }: LineAppearance): {
   "data-state": string;
   style: CSSProperties;
 } {
-  const style = { "--edge-color": inkValue(ink), "--width": width, "--dash": dashes?.[0], "--gap": dashes?.[1] };
-  return { "data-state": state, style: style as CSSProperties };
+  const style = {
+    "--edge-color": inkValue(ink),
+    "--width": width,
+    "--dash": dashes?.[0],
+    "--gap": dashes?.[1],
+    "--head-growth": headGrowths[headShape],
+  };
+  return { "data-state": isFaded ? "idle" : state, style: style as CSSProperties };
 }
 
 /** Returns the CSS variables that size lines, arrowheads, and handles at a zoom level. */
@@ -34,8 +40,13 @@ export function scaleVariables(unitsPerPixel: number): Readonly<Record<string, n
   return { "--pixel": unitsPerPixel, "--line-scale": line, "--head-scale": head };
 }
 
-export function lineClassName({ dashes, isDouble }: LineAppearance): string | undefined {
-  return classNames(styles["line"], dashes && styles["dashed"], isDouble && styles["double"]);
+export function lineClassName({ dashes, cap, isDouble }: LineAppearance): string | undefined {
+  return classNames(
+    styles["line"],
+    dashes && styles["dashed"],
+    cap === "butt" && styles["butt"],
+    isDouble && styles["double"],
+  );
 }
 
 interface EdgeLineProps {
@@ -46,17 +57,15 @@ interface EdgeLineProps {
   /** A selected edge is already above the others. */
   readonly isSelected: boolean;
   readonly isDimmed: boolean;
-  /** During a simulation, moving requests take the place of an overloaded connection's beads. */
-  readonly isLive: boolean;
 }
 
 const inks: readonly Ink[] = [
   "connection",
   "brand",
-  "over",
+  "flow",
   ...styleValues.color.map((color) => `${color}Ink` as const),
 ];
-const shapes: readonly HeadShape[] = ["filled", "open"];
+const shapes: readonly HeadShape[] = ["filled", "wide", "open"];
 const headId = (shape: HeadShape, ink: Ink): string => `${shape}-head-${ink}`;
 
 /** Defines the SVG arrowhead markers that all edges share. */
@@ -72,7 +81,7 @@ export function EdgeHeads() {
             overflow="visible"
             style={{ "--edge-color": inkValue(ink) } as CSSProperties}
           >
-            <path className={styles[`${shape}Head`]} d={headPaths[shape]} />
+            <path className={styles[shape === "open" ? "openHead" : "filledHead"]} d={headPaths[shape]} />
           </marker>
         )),
       )}
@@ -81,10 +90,9 @@ export function EdgeHeads() {
 }
 
 /** Renders an edge's line and arrowhead. No mode or state relies on color alone. */
-export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected, isDimmed, isLive }: EdgeLineProps) {
-  const { state, stateInk, glowOpacity } = line;
+export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected, isDimmed }: EdgeLineProps) {
   const element = useRef<SVGPathElement>(null);
-  const layer = isSelected ? 0 : isDimmed ? -1 : edgeLayers[state];
+  const layer = isSelected ? 0 : isDimmed ? -1 : lineLayer(line);
   // React Flow stacks one SVG element per edge. Changing an edge's `zIndex` prop would rerender the whole flow.
   useLayoutEffect(() => {
     const svg = layer === 0 ? null : element.current?.ownerSVGElement;
@@ -98,13 +106,12 @@ export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected
         <path
           className={styles["glow"]}
           d={roundedPath(route.branch)}
-          stroke={inkValue(stateInk)}
-          strokeOpacity={glowOpacity}
+          stroke={inkValue("brand")}
+          strokeOpacity={line.glowOpacity}
         />
       )}
       <path ref={element} className={lineClassName(line)} d={path} />
       {line.isDouble ? <path className={styles["core"]} d={path} /> : null}
-      {state === "over" && !isLive ? <path d={path} stroke={inkValue(stateInk)} {...beadAttributes(line)} /> : null}
       {tipsOf(points, line).map((tip, index) => (
         <ArrowHead key={index === 0 ? "end" : "start"} tip={tip} marker={headId(line.headShape, line.ink)} />
       ))}

@@ -43,6 +43,10 @@ const maxLabelScale = 2.15;
 /** Reserves the space for a rate, so that labels stay in place while it changes. */
 export const rateSlot = "00000/s";
 
+export function canvasLabelScale(unitsPerPixel: number): number {
+  return Math.min(maxLabelScale, labelScaleAt(unitsPerPixel));
+}
+
 type LabelPlacements = ReadonlyMap<string, LabelPlacement<LabelShape>>;
 
 /**
@@ -64,8 +68,10 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     const { groups, size, nodes } = canvas.getState();
     const containers = nodes.flatMap(({ id, type }) => (type === "container" ? (boxes.get(id) ?? []) : []));
     const obstacles = [...obstaclesOf(groups.design, boxes), ...extraObstacles];
-    if (size !== "whole" && keepsDetail({ groups })) return fitLabels(routes, labelShapesById, obstacles, containers);
-    return placeLabels(routes, labelShapesById, obstacles, size === "whole" ? "cover" : "leave-out", containers);
+    const keepsLabels = size === "whole" || keepsDetail({ groups });
+    if (size !== "whole" && keepsLabels && mayShrinkLabels(session))
+      return fitLabels(routes, labelShapesById, obstacles, containers);
+    return placeLabels(routes, labelShapesById, obstacles, keepsLabels ? "cover" : "leave-out", containers);
   };
   const placeAll = () => {
     const { routes, boxes, labels } = canvas.getState();
@@ -149,6 +155,12 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   };
 }
 
+/** An analysis has few labels, so they keep their size. A drawing or a simulation can have one on every line. */
+function mayShrinkLabels(session: Session): boolean {
+  const isSimulating = uiStore(session).get(playbackSlice).live !== null;
+  return !shouldShowMetrics(session.getState()) || showAllNumbers.isOn() || isSimulating;
+}
+
 /** Translates the labels of edges that moved without changing shape. */
 function translateLabels(
   changed: readonly (readonly [id: string, ...unknown[]])[],
@@ -184,7 +196,7 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
   const hasRates = hasMetrics && (!isQuiet || live !== null) && uiStore(session).get(blastRadiusSlice) === null;
   const highlight = uiStore(session).get(journeyHighlightSlice);
   const isSketch = !shouldShowMetrics(state);
-  const minScale = Math.min(maxLabelScale, labelScaleAt(canvas.unitsPerPixel));
+  const minScale = canvasLabelScale(canvas.unitsPerPixel);
   const scales = { minScale, minStepScale: stepScaleAt(canvas.unitsPerPixel) };
   const labels = new Map<string, EdgeLabel>();
   const groups = displayedGroups(session);
@@ -197,10 +209,10 @@ function collectLabels(session: Session, canvas: CanvasState): ReadonlyMap<strin
     const own = merged ? undefined : canvas.journeyRates.get(edge.id);
     const hasJourneyRate = own !== undefined;
     const labelWith = (rate: string | false) => edgeLabel(design, edge, metrics, { ...options, rate, hasJourneyRate });
-    // A journey's rate is at peak load, so it needs no slot.
-    const pill = own !== undefined && !showsRate(labelWith(false)?.text ?? "", own) && formatRate(own.perSecond);
+    const needsPill = own !== undefined && (own.isLabeled || !isQuiet) && !showsRate(labelWith(false)?.text ?? "", own);
+    const pill = needsPill && formatRate(own.shownPerSecond);
     const label = labelWith(own ? pill : hasRates && metrics !== undefined && !isCut && rateSlot);
-    if (label !== null) labels.set(edge.id, { ...label, isAttached: label.text === pill });
+    if (label !== null) labels.set(edge.id, label);
   }
   return labels;
 }

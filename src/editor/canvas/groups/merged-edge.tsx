@@ -1,7 +1,6 @@
 import { type JSX, memo, useEffect, useState } from "react";
 import { stepOfEdges } from "#src/analysis/appearance/edge-label.ts";
-import { mergedEdgeLabel, worstEdgeState } from "#src/analysis/appearance/group-appearance.ts";
-import { lineAppearance } from "#src/analysis/appearance/line-appearance.ts";
+import { mergedEdgeLabel } from "#src/analysis/appearance/group-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -9,7 +8,6 @@ import { formatRate } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -20,7 +18,7 @@ import styles from "../edges/edge.module.css";
 import { EdgeLabelEditor } from "../edges/edge-label-editor.tsx";
 import { EdgeLabels, StepDisc, useTotalRate } from "../edges/edge-labels.tsx";
 import { EdgeLine, lineProps } from "../edges/edge-line.tsx";
-import { useEdgeStateLookup } from "../edges/use-edge-state-lookup.ts";
+import { useLineLookup } from "../edges/use-line-lookup.ts";
 import { useVisiblePoints } from "../edges/use-visible-points.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import { groupsHiding } from "./hidden-selection.ts";
@@ -42,8 +40,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const isEditing = useCanvas(({ renaming }) => renaming === id);
   const hasMetrics = useSession(shouldShowMetrics);
   const step = useSession(({ design }) => stepOfEdges(design, edges));
-  const isLive = useUi(playbackSlice, ({ live }) => live !== null);
-  const stateOf = useEdgeStateLookup();
+  const lineOf = useLineLookup();
   const isUnchanged = useUi(comparisonSlice, (comparison) =>
     edges.every((edge) => isUnchangedEdge(comparison, edge.id, edge.target)),
   );
@@ -60,8 +57,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   if (route === undefined) return null;
 
   const design = session.getDesign();
-  const state = worstEdgeState(edges.map(stateOf));
-  const line = lineAppearance(record, route.style, state);
+  const line = lineOf(record, route.style, edges);
   const label = mergedEdgeLabel(edges, true);
   const ends = `${nameOf(design, source)} to ${nameOf(design, target)}`;
   const isDimmed = isUnchanged || isOffSlide;
@@ -79,7 +75,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
         {...lineProps(line)}
       >
         <path className={styles["halo"]} d={path} />
-        <EdgeLine points={points} route={route} isSelected={selected} isDimmed={isDimmed} line={line} isLive={isLive} />
+        <EdgeLine points={points} route={route} isSelected={selected} isDimmed={isDimmed} line={line} />
         <path
           className={styles["hit"]}
           d={path}
@@ -99,7 +95,6 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
           route={route}
           isExpanded={selected || isHovered}
           edges={ratedEdges}
-          isAlert={state === "over"}
           isDimmed={isDimmed}
         />
       )}

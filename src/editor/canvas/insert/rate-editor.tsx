@@ -25,7 +25,10 @@ export function RateEditor({ edge }: { readonly edge: DesignEdge }): ReactElemen
     const state = session.getState();
     const { label, text } = rateFormOf(state, edge, own);
     const total = (edgeReport(state.headline, id)?.demandPerSecond ?? 0) / state.load;
-    return { label, text: text || formatRate(own?.perSecond ?? total) };
+    return {
+      label: state.load === 1 ? label : `${label}, at peak load`,
+      text: text || formatRate(own?.perSecond ?? total),
+    };
   });
   const [text, setText] = useState(form.text);
   const [error, setError] = useState<string>();

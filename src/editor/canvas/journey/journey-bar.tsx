@@ -118,10 +118,11 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
 }
 
 function RateHint() {
-  const hasRates = useCanvas(({ journeyRates, detail }) => journeyRates.size > 0 && detail === "full");
-  const isAtPeak = useSession(({ load }) => load === 1);
+  const hasRates = useCanvas(
+    ({ journeyRates, detail }) => detail === "full" && [...journeyRates.values()].some(({ isLabeled }) => isLabeled),
+  );
   if (useIsReadOnly() || !hasRates) return null;
-  return <p className={styles["hint"]}>{isAtPeak ? "Click a rate to change it" : "Click a peak rate to change it"}</p>;
+  return <p className={styles["hint"]}>Click a rate to change it</p>;
 }
 
 function JourneyMenu({ selectedId }: { readonly selectedId: string }) {

@@ -1,3 +1,4 @@
+import { journeyTrafficOf } from "#src/analysis/appearance/line-traffic.ts";
 import { countVisits } from "#src/analysis/appearance/step-numbers.ts";
 import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { journeyAmountOf } from "#src/analysis/editing/journeys/call-amounts.ts";
@@ -30,6 +31,10 @@ export interface JourneyRate {
   readonly journeyId: string;
   /** At peak load, like the journey table and the rates that the user types. */
   readonly perSecond: number;
+  /** At the load slider's position, like the rates on cards. */
+  readonly shownPerSecond: number;
+  /** True if the rate changes here. Other rates appear on hover, focus, and selection. */
+  readonly isLabeled: boolean;
   readonly isSet: boolean;
   /** The calls per request of the caller, if the user set them. */
   readonly count: number | null;
@@ -49,6 +54,7 @@ export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRat
   const withRow = designWithRow(design, journeyId);
   const row = withRow.journeys.get(journeyId);
   const peak = row && row.users === undefined ? journeyRatePerSecond(withRow, row) : result.offeredPerSecond / load;
+  const traffic = journeyTrafficOf(result);
   const entries = keyBy(edgesBehind(design, routableEdges(design, journey.source)), ({ edge }) => edge.id);
   for (const [id, visits] of countVisits(result.flow.sequence).byEdge) {
     const [edge, entry] = [design.edges.get(id), entries.get(id)];
@@ -58,7 +64,15 @@ export function journeyRatesOf(session: Session): ReadonlyMap<string, JourneyRat
     if (entry !== undefined && forwardsRequests(design, entry.target) && passesAll && !isSet) continue;
     const cell = entry === undefined ? null : cellAt(design, journey, journeyId, edge);
     const count = setCountOf(edge, journey);
-    rates.set(id, { journeyId, perSecond: visits * peak, isSet: cell ? !cell.isGuess : isSet, count, cell });
+    rates.set(id, {
+      journeyId,
+      perSecond: visits * peak,
+      shownPerSecond: traffic?.rates.get(id) ?? 0,
+      isLabeled: traffic?.changedEdgeIds.has(id) === true,
+      isSet: cell ? !cell.isGuess : isSet,
+      count,
+      cell,
+    });
   }
   return rates;
 }
@@ -73,7 +87,8 @@ export function selectedRateOf(session: Session, journeyId: string | null, edge:
   if (shown?.journeyId === journeyId) return shown;
   const isEntry = edgesBehind(design, routableEdges(design, journey.source)).some(isEdge);
   const cell = isEntry ? cellAt(design, journey, journeyId, edge) : null;
-  return { journeyId, perSecond: cell?.ratePerSecond ?? 0, isSet: false, count: null, cell };
+  const perSecond = cell?.ratePerSecond ?? 0;
+  return { journeyId, perSecond, shownPerSecond: perSecond, isLabeled: false, isSet: false, count: null, cell };
 }
 
 /** Returns the row's cell if the connection leads to its service, and has no amount that would change the rate. */
@@ -100,8 +115,8 @@ function setCountOf(edge: DesignEdge, journey?: Journey): number | null {
 }
 
 /** Whether a label already says what the user set, such as "10% of requests". */
-export function showsRate(label: string, { count, perSecond, cell }: JourneyRate): boolean {
+export function showsRate(label: string, { count, shownPerSecond, cell }: JourneyRate): boolean {
   const hasAmount = label.includes("%") || label.includes(labelPhrases.perRequest);
   const hasCount = count !== null && cell === null && hasAmount;
-  return hasCount || label.split(", ").includes(formatRate(perSecond));
+  return hasCount || label.split(", ").includes(formatRate(shownPerSecond));
 }
