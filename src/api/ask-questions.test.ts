@@ -32,7 +32,7 @@ describe("answers", () => {
     [
       "journey",
       "app -> api gateway -> menu service, cart service\njourney Lunch: reads 900/s\njourney Dinner: reads 500/s",
-      "Which service handles Lunch?",
+      "Which service handles “Lunch”?",
     ],
     ["type", "users reads 900/s -> api -> frobnicator: always", "What type of component is Frobnicator?"],
   ])("settle a %s question with the predicted result: %s", (type, text, question) => {

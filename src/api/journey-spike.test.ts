@@ -39,7 +39,7 @@ test.each([{ spike: 8, for: "10s", journey: "month-END invoicing" }, { question:
   "a spike multiplies only its journey: %j",
   (options) => {
     expect(whatIf(design, options)).toMatchObject({
-      answer: { title: expect.stringMatching(/^Month-end invoicing traffic spikes 8× for 10\ss$/) },
+      answer: { title: expect.stringMatching(/^“Month-end invoicing” spikes 8× for 10\ss$/) },
       spike: { journeys: [{ requests: 400 }, { requests: 800 }] },
     });
   },

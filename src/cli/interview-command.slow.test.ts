@@ -19,7 +19,7 @@ async function judge(options: EvaluateOptions, blocks = ""): Promise<readonly [e
 
 test("interview judge lists the paths and roles that it assumed for a text file", async () => {
   const [exitCode, output] = await judge({ check: true });
-  expect(output).toMatch(/^assumed +Route of "Follow a link": Users, Load balancer, API, Redis, Cassandra$/m);
+  expect(output).toMatch(/^assumed +Route of “Follow a link”: Users, Load balancer, API, Redis, Cassandra$/m);
   expect(output).toMatch(/^assumed +The links live in: Cassandra \(suggested\)$/m);
   expect(output).toMatch(/^MISSED +Clicks are counted asynchronously\. .*Publish each click/m);
   expect(exitCode).toBe(1);

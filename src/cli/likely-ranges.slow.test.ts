@@ -51,10 +51,10 @@ it("returns the same ranges from the CLI, the library, and MCP, and keeps the in
 
 it("prints the same ranges in the CLI, MCP, and the reports of the CLI and the editor", async () => {
   const { text, design, exitCode } = await run(queueWithSlo(130));
-  const [, range = "none"] = /p99 latency of buy: (\d+ to \d+)\sms/.exec(text) ?? [];
+  const [, range = "none"] = /p99 latency of “buy”: (\d+ to \d+)\sms/.exec(text) ?? [];
   expect(exitCode).toBe(0);
   expect((await run(queueWithSlo(130), {})).text).toContain(`likely ${range}`);
-  expect(text).toMatch(/Likely met: p99 latency of buy is 92\sms/);
+  expect(text).toMatch(/Likely met: p99 latency of “buy” is 92\sms/);
   expect(text).toMatch(/Measure next: .* capacityPerSecond in node "api", .* plimsoll calibrate\./);
   const response = formatAnalysisResponse(design, {}, false).lines.join("\n");
   for (const expected of [`likely met (${range}`, "calibrate_design"]) expect(response).toContain(expected);
@@ -71,7 +71,7 @@ it("prints the same ranges in the CLI, MCP, and the reports of the CLI and the e
 it("fails the check and marks the miss if an SLO is likely missed, and shows the note", async () => {
   const { text, design, exitCode } = await run(queueWithSlo(80));
   expect(exitCode).toBe(1);
-  expect(text).toContain("Likely missed: p99 latency of buy");
+  expect(text).toContain("Likely missed: p99 latency of “buy”");
   const analysis = runSupportingAnalysis(design, catalog, { load: 1, whatIfEffects: [] });
   const likely = analysis.ok ? { ...analysis.value.likely, note: "Some ranges are left out." } : undefined;
   const { blocks } = buildSummary(contextOf(design, { likely }));

@@ -48,7 +48,7 @@ test("plan prints each change with its reason, and passes --check", async () => 
   expect(stdout).toMatch(
     /api: 1 → 2 instances, .*\. With only 1, it would run at 90% utilization, above the 70% target\./u,
   );
-  expect(stdout).toMatch(/p99 of buy \(SLO: 60\sms\) +230\sms +42\sms/u);
+  expect(stdout).toMatch(/p99 of “buy” \(SLO: 60\sms\) +230\sms +42\sms/u);
   const { changes } = JSON.parse((await plimsoll("plan", "shop.plimsoll.json", "--load", "2", "--json")).stdout);
   expect(changes).toMatchObject([{ node: "api", from: 1, to: 3, because: { of: "headroom", node: "api" } }]);
 });
@@ -80,7 +80,7 @@ test("plan --steps plans for 100× by default, and gives the same steps as the l
 
 test("plan --steps --check exits with 1 if no step can meet an SLO", async () => {
   const { status, stdout } = await plimsoll("plan", "slow.plimsoll.json", "--steps", "--load", "3", "--check");
-  expect(stdout).toContain("1. Review the latency SLO of buy");
+  expect(stdout).toContain("1. Review the latency SLO of “buy”");
   expect(status).toBe(1);
 });
 

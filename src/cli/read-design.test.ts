@@ -36,7 +36,7 @@ test("gives the line and column of the call that makes a route infinite", async 
   { "edge": "ba" }] }] }] }`,
   );
   await expect(readDesign(file)).rejects.toMatchObject({
-    message: expect.stringContaining(`${file}:5:3: $.journeys[0].route[0].calls[0]: The route of j never ends`),
+    message: expect.stringContaining(`${file}:5:3: $.journeys[0].route[0].calls[0]: The route of “j” never ends`),
   });
 });
 

@@ -10,7 +10,7 @@ import { showRateField } from "./support/rate-field.ts";
 
 const cases = [
   { file: "food.plimsoll.json", journey: "Browse", rates: ["2100", "2300", "1800"], hasFixes: false },
-  { file: "fediverse-server.line.txt", journey: "Members: reads", rates: ["950", "1000", "850"], hasFixes: true },
+  { file: "fediverse-server.line.txt", journey: "Reads", rates: ["950", "1000", "850"], hasFixes: true },
 ];
 
 for (const { file, journey, rates, hasFixes } of cases) {

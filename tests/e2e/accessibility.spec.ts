@@ -62,7 +62,7 @@ test("the empty canvas, inspectors, shards, questions, and player have no access
   await checkInspector("a connection");
   await page.getByRole("button", { name: "Close inspector" }).click();
   await openJourney(page, "API");
-  await page.getByRole("button", { name: /^Settings of Users: / }).click();
+  await page.getByRole("button", { name: /^Settings of (Reads|Writes)/ }).click();
   await checkInspector("a journey");
   await inspectorPane(page).getByRole("button", { name: "Design settings" }).click();
   await checkInspector("the design");

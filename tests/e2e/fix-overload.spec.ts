@@ -188,7 +188,7 @@ test("editing an overloaded design starts no worker and computes no hidden chart
   expect(workerCount).toBeGreaterThan(1);
   // No edit interrupts a job, because a slow machine would then replace the worker.
   for (const rate of [950, 850]) {
-    await page.getByLabel("Rate of Members: reads", { exact: true }).fill(String(rate));
+    await page.getByLabel("Rate of Reads", { exact: true }).fill(String(rate));
     await page.keyboard.press("Enter");
     await expect(answer(page)).toContainText(`gets ${rate + 40}/s`);
     await waitForBackgroundResults(page);

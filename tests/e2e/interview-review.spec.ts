@@ -375,7 +375,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await diagram.locator("summary").press("Enter");
   await pressButton(diagram, /^Not .*served from a cache/);
   await pressButton(diagram, "Correct a route or role");
-  const route = page.getByRole("group", { name: "Route of Follow a link" });
+  const route = page.getByRole("group", { name: "Route of “Follow a link”" });
   await route.getByRole("checkbox", { name: "API → Redis" }).press("Space");
   await route.getByRole("checkbox", { name: "API → Cassandra" }).uncheck();
   await route.getByRole("checkbox", { name: "API → DynamoDB" }).check();
@@ -386,7 +386,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await expect(button(diagram, "Correct a route or role")).toBeFocused();
   await page.reload();
   await expect(region(page, "Results")).toContainText(
-    /corrected the route of "Follow a link".*Redis.*"link[^"]*": DynamoDB/,
+    /corrected the route of “Follow a link”.*Redis.*"link[^"]*": DynamoDB/,
     { timeout: 30_000 },
   );
 });

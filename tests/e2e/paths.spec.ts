@@ -17,9 +17,11 @@ test("five actions paste a shop, set its checkouts, and find what makes them slo
   const journeys = paneSection(page, "Journeys");
   const actions = [
     () => pasteText(page, realistic("reviewed/shop.line.txt").toString()),
-    () => journeys.getByRole("textbox", { name: "Rate of Order service: writes (guessed)" }).click({ timeout: 30_000 }),
+    () =>
+      journeys.getByRole("textbox", { name: "Rate of Writes to Order service (guessed)" }).click({ timeout: 30_000 }),
     () => page.keyboard.type("40\n"),
-    () => journeys.getByRole("button", { name: /^p99 of Order service: writes: 1\.\d\ss/u }).click({ timeout: 30_000 }),
+    () =>
+      journeys.getByRole("button", { name: /^p99 of Writes to Order service: 1\.\d\ss/u }).click({ timeout: 30_000 }),
   ];
   for (const act of actions) await act();
   await expect(journeys.getByRole("radio", { name: "Slowest 1%" })).toBeChecked();

@@ -33,7 +33,7 @@ test("failing a component during a simulation raises the error rate until it rec
   await page.getByRole("button", { name: "Close inspector" }).click();
   await expect(database).toHaveAccessibleName(/down/i, longTimeout);
   await expect(successChart(page)).toHaveAttribute("data-alert", "true", longTimeout);
-  await expect(metricTile(page, "Success rate")).toContainText("Save a change is down", longTimeout);
+  await expect(metricTile(page, "Success rate")).toContainText("Save a change, down", longTimeout);
 
   await player(page).getByRole("button", { name: "Recover" }).click();
   await expect(player(page).getByRole("status")).toContainText("Database recovered", longTimeout);

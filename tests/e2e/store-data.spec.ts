@@ -23,11 +23,11 @@ test("a student compares two shard keys, and finds why search is stale, in ten a
     const input = new InputCounter(page);
     await input.clickOn(componentNode(page, "Orders DB"));
     await input.clickOn(button(page, "Add Order"));
-    await addJourney(page, input, /^Add .*reads Order/);
+    await addJourney(page, input, /^Add “Reads.*: Order/);
     const shardKey = inspector.getByRole("textbox", { name: "Shard key of Order" });
     await input.clickOn(shardKey);
     await input.enter("user_id");
-    await input.clickOn(inspector.getByRole("textbox", { name: /reads Order by$/ }));
+    await input.clickOn(inspector.getByRole("textbox", { name: /look up Order by$/ }));
     await input.enter("email");
     const usedBy = inspector.getByRole("table", { name: "Used by" });
     await expect(usedBy).toContainText("All 8");
@@ -54,7 +54,7 @@ test("a student compares two shard keys, and finds why search is stale, in ten a
     const input = new InputCounter(page);
     await input.clickOn(componentNode(page, "Posts DB"));
     await input.clickOn(button(page, "Add Post"));
-    await addJourney(page, input, /^Add .*writes Post/);
+    await addJourney(page, input, /^Add “Writes.*: Post/);
     await input.clickOn(componentNode(page, "Post search"));
     await input.clickOn(button(page, "Add Post"));
     await expect(inspector.getByRole("table", { name: "This copy" })).toContainText(/About.*Indexer.*refresh/);

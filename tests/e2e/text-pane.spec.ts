@@ -77,7 +77,7 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
   const accepted = ticketing.replace("4k/s", "4k/s 99% reads").replace("(redis)", "(Redis)");
   await expectText(page, accepted);
   // Two services share the 3,960 reads.
-  await expect(page.getByRole("textbox", { name: "Rate of Booking: reads (guessed)" })).toHaveValue("1,980");
+  await expect(page.getByRole("textbox", { name: "Rate of Reads to Booking (guessed)" })).toHaveValue("1,980");
 
   await renameOnCanvas(page, "Booking", "Checkout");
   const renamed = accepted.replaceAll("booking", "Checkout");

@@ -64,7 +64,7 @@ describe("without entities", () => {
       },
     ]);
     expect(table()).toContain(
-      "| DB. Read by Track | Writer | Unbounded (Writer can't keep up with the writes. Track requires read-your-writes",
+      "| DB. Serves “Track” | Writer | Unbounded (Writer can't keep up with the writes. Track requires read-your-writes",
     );
   });
 
@@ -202,7 +202,7 @@ describe("a shop with a cache and a search index", () => {
     expect(table).toContain("| Order, by user\\_id | Order service | Current | 3.2 TB/year |");
     expect(table).toContain("| Cache misses | Rarely, up to 30 s (Writes invalidate Order cache");
     expect(table).toMatch(
-      /Read by Search \| Order \| Indexer \| About 1\S* s \([\d.]+ ms through Indexer \+ 1 s refresh of Order search\)/,
+      /Serves “Search” \| Order \| Indexer \| About 1\S* s \([\d.]+ ms through Indexer \+ 1 s refresh of Order search\)/,
     );
     expect(table).toContain("| Users DB | User | – | Not checked (No journey writes this data) |");
   });

@@ -99,8 +99,8 @@ const postHolders = (design: Design, load = 1) => solve(design, load).report.dat
 it("offers a fix for each cause of a journey's unbounded staleness", () => {
   const state = risksOf(typed(withWrites, "Indexer x1 2s"), "structure.stale-read");
   expect(state.report.risks.map(({ title }) => title).sort()).toEqual([
-    "Hikers: reads can read Post data of any age from Feed cache",
-    "Hikers: reads can read Post data of any age from Search index",
+    "Reads from Hikers can get Post data of any age from Feed cache",
+    "Reads from Hikers can get Post data of any age from Search index",
   ]);
   expect(
     Object.values(offeredFixes(state))
@@ -117,7 +117,7 @@ it("lists the caches that an entity is read from as assumed copies", () => {
   const assumed = data.entities?.[0]?.holders.filter(({ isAssumed }) => isAssumed);
   expect(assumed?.map(({ node }) => node).sort()).toEqual(["feed-cache", "post-cache"]);
   expect(markdownOf(placementTable(withWrites, data))).toContain(
-    "| Feed cache. Read by Hikers: reads | Post (Assumed) | Cache misses | Until evicted",
+    "| Feed cache. Serves reads from Hikers | Post (Assumed) | Cache misses | Until evicted",
   );
 });
 

@@ -120,7 +120,7 @@ describe("the fix that moves a read to a holder without a key", () => {
       "journey Mine: reads Bid by user_id 200/s { users -> api -> bids db }",
       ...more,
     );
-    return { design, fix: required(report.risks.find(({ title }) => title === "Mine asks every shard")?.fix, "fix") };
+    return { design, fix: required(report.risks.find(({ title }) => title === "“Mine” asks every shard")?.fix, "fix") };
   };
 
   it("sets the copy's key", () => {
@@ -128,7 +128,7 @@ describe("the fix that moves a read to a holder without a key", () => {
     expect(fix.title).toBe("Read from Price store, and shard it by user_id");
     const after = analyzeDesign(required(valueOrNull(applyFix(design, { fix, kinds: kindDirectory })), "design"));
     expect(after.report.data.entities?.[0]?.holders.map(({ shardKey }) => shardKey)).toEqual(["lot_id", "user_id"]);
-    expect(after.titles).not.toContain("Mine asks every shard");
+    expect(after.titles).not.toContain("“Mine” asks every shard");
     expect(after.report.warnings.join()).not.toContain("shard key");
   });
 
@@ -171,7 +171,7 @@ it("doesn't list a stale read apart from the overload that causes it", () => {
     "journey List: writes Lot 20/s { sellers -> seller api -> lots db }",
     "journey Search: reads Lot by title 50/s { bidders -> search service -> lot search }",
   );
-  expect(titles).toContain("Search can read Lot data of any age from Lot search");
+  expect(titles).toContain("“Search” can get Lot data of any age from Lot search");
   expect(otherRisks(design, report, report.risks).map(({ rule }) => rule)).not.toContain("structure.stale-read");
 });
 

@@ -243,11 +243,11 @@ describe("a timeout below every capacity limit", () => {
     );
     expect(tiles.availability).toMatchObject({
       value: "4.8%",
-      subject: "Staff: reads",
+      subject: "Reads from Staff",
       detail: ", 100% fail",
       status: "missed",
     });
-    expect(tiles.latency.subject).toBe("Staff: reads");
+    expect(tiles.latency.subject).toBe("Reads from Staff");
   });
 
   it("attributes a missed latency SLO to the errors", () => {

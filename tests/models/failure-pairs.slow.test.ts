@@ -157,7 +157,7 @@ journey Look: reads 80/s {
   api -> orders db: on miss
 }`),
   );
-  expect(text).toContain("Losing 2 instances of Orders DB fails 100% of Pay and 20% of Look,");
+  expect(text).toContain("Losing 2 instances of Orders DB fails 100% of “Pay” and 20% of “Look”,");
 });
 
 test("ranks a failure that stops only a scheduled job last, unless the job misses its SLO", () => {

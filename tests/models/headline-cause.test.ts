@@ -45,7 +45,7 @@ test("an overload misses an availability SLO without lowering the displayed avai
   expect(formatLead(design, report)).toMatch(/^20% of requests fail\. API is overloaded:/);
   expect(verdict.slos).toMatchObject([{ actual: 0, met: false }]);
   expect(verdict.slos.map((slo) => formatSlo(design, slo))).toEqual([
-    "availability of Buy misses its SLO because 20% of requests fail and 80% are slow",
+    "availability of “Buy” misses its SLO because 20% of requests fail and 80% are slow",
   ]);
   expect(journeys.map((journey) => formatJourneyAvailability(verdict, journey)).join()).toMatch(/^99\.\d+%$/);
 });

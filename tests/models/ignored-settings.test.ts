@@ -105,7 +105,7 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
     const even = reportOf({ ...chain(), journeys: journeys({ pattern: "deterministic" }) });
     expect(metricsOf(even)).toEqual(metricsOf(plain));
     expect(even.report.warnings).toEqual([
-      "The analysis assumes random arrivals for j. Simulate to see the effect of evenly spaced arrivals.",
+      "The analysis assumes random arrivals for “j”. Simulate to see the effect of evenly spaced arrivals.",
     ]);
     expect(exactnessKinds(even)).toEqual(["approximation", "approximation", "approximation"]);
     const poisson = reportOf({ ...chain(), journeys: journeys({ pattern: "poisson" }) });

@@ -22,7 +22,7 @@ describe("load limit", () => {
     const answers = reportOf(service(50, p99(200)));
     expect(answers.report.loadLimit?.load).toBeCloseTo((100 - Math.log(100) / 0.2) / 50, 3);
     expect(answers.report.maxLoad).toBe(2);
-    expect(printed(answers)).toBe("Max throughput: 76.9\u00a0req/s (1.53× peak), set by the latency SLO of j.");
+    expect(printed(answers)).toBe("Max throughput: 76.9\u00a0req/s (1.53× peak), set by the latency SLO of “j”.");
   });
 
   it.each([
@@ -56,7 +56,7 @@ describe("load limit", () => {
   });
 
   it("is 0 if an idle design misses a latency SLO", () => {
-    expect(printed(reportOf(service(50, p99(1))))).toBe("No load meets the latency SLO of j.");
+    expect(printed(reportOf(service(50, p99(1))))).toBe("No load meets the latency SLO of “j”.");
   });
 
   it("doesn't depend on availability or the budget", () => {

@@ -35,14 +35,14 @@ describe("the table, the question, the drill, and the risk", () => {
     {
       open: reviewed("shop-by-service"),
       target: /catalog-postgres/,
-      impact: "Catalog edits is down, and 12% of requests fail",
-      title: "takes down Catalog edits, and fails 12% of requests",
+      impact: "“Catalog edits” is down, and 12% of requests fail",
+      title: "takes down “Catalog edits”, and fails 12% of requests",
     },
     {
       open: reviewed("ticketing"),
       target: /locks/,
-      impact: "Hold seat and Pay are down, and 6.6% of requests fail",
-      title: "takes down Hold seat and Pay",
+      impact: "“Hold seat” and “Pay” are down, and 6.6% of requests fail",
+      title: "takes down “Hold seat” and “Pay”",
     },
   ])("all say that $impact", ({ open, target, impact, title = impact }) => {
     const state = solve(open());

@@ -150,8 +150,8 @@ it("lists each required single instance as a high risk unless work only waits, b
   expect(titles(singlePoints).toSorted()).toEqual([
     "API outage fails all requests",
     "NGINX outage fails all requests",
-    "PostgreSQL outage takes down Users: writes, and fails 28% of requests",
-    "RabbitMQ outage takes down Users: writes",
+    "PostgreSQL outage takes down writes, and fails 28% of requests",
+    "RabbitMQ outage takes down writes",
     "Worker outage stops all processing",
   ]);
   expect(singlePoints.filter(({ severity }) => severity !== "high")).toMatchObject([
@@ -172,7 +172,7 @@ it("lists a cache whose outage overloads the database under the other risks, and
   ).toEqual([
     "Redis goes down: 0% hit rate",
     "PostgreSQL gets 40,000 req/s: 125% of capacity",
-    "Users: reads: 20% fail, 80% slow",
+    "Reads: 20% fail, 80% slow",
   ]);
   expect(outcome).toBe("mitigates");
   expect(after.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);

@@ -119,7 +119,7 @@ describe("short bursts", () => {
   it("cause a warning only at a component where the analysis ignores them", () => {
     expect(reportOf(service(100, bursts(2000))).report.warnings).toEqual([]);
     expect(reportOf(service(100, bursts(2000), { patienceMs: 100 })).report.warnings).toEqual([
-      "The analysis ignores the bursts of j at api. Simulate to see their effect.",
+      "The analysis ignores the bursts of “j” at api. Simulate to see their effect.",
     ]);
   });
 });

@@ -66,7 +66,7 @@ it("attributes a missed latency SLO to failed requests if the others stay fast",
     ({ loss }) => loss.target === "points",
   );
   expect(describeUserImpact(designOf(text), present(consequence)).join(" ")).toContain(
-    "10% of requests fail. J misses its p99 latency SLO.",
+    "10% of requests fail. “j” misses its p99 latency SLO.",
   );
 });
 

@@ -160,7 +160,7 @@ describe("the report's first page", () => {
     );
     const strict = reportFor(withJourneys(design, { latencyTargets: [{ percentile: 99, ms: 5 }] }));
     expect(strict).toMatch(
-      /\*\*FAIL: Misses 2 of 4 SLOs\. p99 latency of Shorten a link is .* \(SLO: 5 ms\)\.\*\*[\s\S]*No load meets the SLO/,
+      /\*\*FAIL: Misses 2 of 4 SLOs\. p99 latency of “Shorten a link” is .* \(SLO: 5 ms\)\.\*\*[\s\S]*No load meets the SLO/,
     );
     expect(strict).toMatch(
       /\| Shorten a link \| [\d,]+ req\/s \| p99 ≤ 5 ms \| [\d.]+ ms \| ≥ 99\.\d+% \| 99\.\d+% \| Missed \|/,

@@ -77,7 +77,7 @@ test("combines the same fix for two components if only both meet the availabilit
   const design = designOf(nodes, { ratePerSecond: 50 }, { availabilityTarget: 0.9999 });
   const [first, ...others] = topActions(stateOf(design));
   expect(first?.title).toBe("Add a standby to orders and users");
-  expect(first?.benefit).toMatch(/^Meets its SLO\. Availability of Browse rises from 99\.95\d*% to 99\.99\d*%$/);
+  expect(first?.benefit).toMatch(/^Meets its SLO\. Availability of “Browse” rises from 99\.95\d*% to 99\.99\d*%$/);
   expect(
     others
       .flatMap(({ edits }) => edits.flatMap(({ nodeSettings = {} }) => Object.values(nodeSettings)))
@@ -93,7 +93,7 @@ test("names the slow component if no edit can meet a latency SLO", () => {
   );
   const [first] = topActions(stateOf(design));
   expect(first).toMatchObject({ title: "Reduce the processing time of api", monthlyCost: null, edits: [] });
-  expect(first?.benefit).toMatch(/^It adds 200\sms on average, and p99 latency of Browse must go from .* to 50\sms$/);
+  expect(first?.benefit).toMatch(/^It adds 200\sms on average, and p99 latency of “Browse” must go from .* to 50\sms$/);
 });
 
 test("has an action for each type of missed SLO if a third party causes both", () => {
@@ -103,7 +103,7 @@ test("has an action for each type of missed SLO if a third party causes both", (
     { availabilityTarget: 0.999_999_99 },
   );
   const titles = topActions(stateOf(design)).map(({ title }) => title);
-  expect(titles.filter((title) => /^Call vendor asynchronously|^Make Browse survive/.test(title))).toHaveLength(2);
+  expect(titles.filter((title) => /^Call vendor asynchronously|^Make “Browse” survive/.test(title))).toHaveLength(2);
 });
 
 test.each([

@@ -117,7 +117,7 @@ test("reports the same risk for a warm and a cold cache if it's the only path to
   ];
   const cacheRiskTitles = ({ report }: EvaluatedState) =>
     report.risks.flatMap(({ rule, at, title }) => (rule === "cache.down" && at[0] === "cacheA" ? title : []));
-  expect(cacheRiskTitles(warm)).toEqual(["cacheA outage takes down jA"]);
+  expect(cacheRiskTitles(warm)).toEqual(["cacheA outage takes down “jA”"]);
   expect(cacheRiskTitles(cold)).toEqual(cacheRiskTitles(warm));
   expect(diffFindings(warm, cold, catalog)).toMatchObject({ came: [], went: [], masked: [] });
 });

@@ -114,7 +114,7 @@ test.each([
 test("names the journey with an availability SLO if another is less available", () => {
   const design = sketchFrom("buyers reads 9/s 99% availability -> shop api x2; cameras writes 9/s -> upload api x1");
   const { availability } = headlineTiles(design, solve(design).report, null);
-  expect(availability).toMatchObject({ subject: "Buyers: reads", detail: ", SLO 99%" });
+  expect(availability).toMatchObject({ subject: "Reads from Buyers", detail: ", SLO 99%" });
 });
 
 test.each([
@@ -203,7 +203,7 @@ test("a simulation's tiles name a journey that's down, and don't fail an SLO for
   expect(tilesWith({})).toEqual(["9 ms | info | buy, few requests", "100% | met | No errors"]);
   expect(
     tilesWith({ completedPerSecond: 0, failedPerSecond: 1000, latencyMs: { mean: null, p50: null, p99: null } }),
-  ).toEqual(["Failing | missed | browse, no responses", "0.99% | missed | browse is down"]);
+  ).toEqual(["Failing | missed | browse, no responses", "0.99% | missed | browse, down"]);
 });
 
 test("shows a negligible queueing delay as a bound", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { indexById } from "#src/core/util/collections.ts";
 import type { Design, Journey } from "./document.ts";
-import { journeyLabel, journeyPhrase, journeyWithVerb } from "./names.ts";
+import { journeyLabel, journeyPhrase, journeyWithVerb, toStoredJourneyName } from "./names.ts";
 
 function designWith(...journeys: readonly Partial<Journey>[]): Pick<Design, "journeys" | "nodes"> {
   return {
@@ -28,6 +28,8 @@ describe("journey labels and phrases", () => {
     ["Cart: writes", "Writes to Cart", "writes to Cart"],
     ["Cart from Users: reads", "Reads to Cart", "reads to Cart"],
     ["Users: writes 2", "Writes 2", "“Writes 2”"],
+    ["Mobile app: reads", "Reads", "reads"],
+    ["Checkout: writes", "Checkout writes", "“Checkout writes”"],
     ["Follow a link", "Follow a link", "“Follow a link”"],
   ])("words the stored name %s", (name, label, phrase) => {
     const design = designWith({ name });
@@ -51,6 +53,16 @@ describe("journey labels and phrases", () => {
   it("numbers a label that another journey has", () => {
     expect(labelsOf({ name: "Users: writes" }, { name: "Writes" })).toEqual(["Writes", "Writes 2"]);
     expect(labelsOf({ name: "Cart: reads" }, { name: "Reads to Cart" })).toEqual(["Reads 2 to Cart", "Reads to Cart"]);
+  });
+
+  it.each([
+    ["Writes from Users", "Users: writes"],
+    ["Writes from Users to Cart", "Cart: writes"],
+    ["Writes from Users to Car", "Writes from Users to Car"],
+  ])("stores the typed name %s as %s", (typed, stored) => {
+    const journey: Journey = { id: "j0", source: "users", name: "Checkout", operation: "write" };
+    const design = designWith(journey, { name: "Sync", source: "app" });
+    expect(toStoredJourneyName(design, journey, typed)).toBe(stored);
   });
 
   it("chooses the verb that agrees with the journey", () => {

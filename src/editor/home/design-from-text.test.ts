@@ -12,6 +12,6 @@ test("designFromText creates components, connections, and traffic from quick add
 
 test("designFromText returns the error of a journey block", () => {
   expect(designFromText("journey A: reads 1/s { app -> api; cart -> mysql }")).toMatchObject({
-    problem: [{ message: "A never reaches Cart." }],
+    problem: [{ message: "“A” never reaches Cart." }],
   });
 });

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { required } from "#src/core/util/required.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
@@ -56,7 +56,7 @@ async function inspect(design: Design, from: string, to: string) {
     const id =
       name &&
       required(
-        ids.find((each) => journeyName(current, each) === name),
+        ids.find((each) => journeyLabel(current, each) === name),
         name,
       );
     act(() => selectJourney(session, id));
@@ -156,12 +156,12 @@ test("beside a cache, a journey's percentage is of all its requests, and a count
 test("the rate into a row's service is the row's, and another amount makes the row a journey", async () => {
   const design = sketchFrom("users reads 1000/s -> gateway -> cart service, order service; order service -> orders db");
   const { session, rateInto, selectRow, selectEdge } = await inspect(design, "Gateway", "Order service");
-  selectRow("Order service: reads");
-  expect(await enter("Amount in Order service: reads", "40/s")).toHaveValue("40/s");
+  selectRow("Reads to Order service");
+  expect(await enter("Amount in Reads to Order service", "40/s")).toHaveValue("40/s");
   expect(rateInto("Order service")).toBe(40);
   expect(session.getDesign().journeys.size).toBe(design.journeys.size);
   selectEdge("Order service", "Orders DB");
-  expect(await enter("Amount in Order service: reads", "120/s")).toHaveValue("x3");
+  expect(await enter("Amount in Reads to Order service", "120/s")).toHaveValue("x3");
   expect(rateInto("Orders DB")).toBe(120);
   act(() => session.undo());
   expect(session.getDesign().journeys.size).toBe(design.journeys.size);
@@ -212,7 +212,7 @@ test("only a router's Condition offers Before routing, and Always at a gateway i
 test("Amount shows no computed rate while metrics are hidden", async () => {
   const design = sketchFrom("users reads 1000/s -> gateway -> cart service, order service; order service -> orders db");
   const { session, selectRow, selectEdge } = await inspect(design, "Gateway", "Order service");
-  selectRow("Order service: reads");
+  selectRow("Reads to Order service");
   expect(await find("textbox", /^Amount in/)).toHaveValue("500/s");
   act(() => session.store.setState({ redaction: [] }));
   expect(await find("textbox", /^Amount in/)).toHaveValue("");

@@ -63,7 +63,7 @@ export async function expectWritesAndSlo(page: Page): Promise<void> {
 }
 
 export async function expectSlowestStep(page: Page): Promise<void> {
-  const steps = page.getByRole("list", { name: "Steps of Users: reads" }).getByRole("listitem");
+  const steps = page.getByRole("list", { name: "Steps of Reads" }).getByRole("listitem");
   await expect(steps).toHaveText([/^API .*the slowest step/, /^Redis +\d/, /^PostgreSQL 20% +\d/]);
   await expect(steps.first()).toBeInViewport();
   const addedMs = (await steps.allInnerTexts()).map((text) => Number(/([\d.]+)\sms/u.exec(text)?.[1]));

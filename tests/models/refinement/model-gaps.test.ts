@@ -33,7 +33,7 @@ test.each([
       ...oneServerDesign(0),
       journeys: [{ id: "j", source: "client", ratePerSecond: 80, arrivals: { pattern: "deterministic" } }],
     },
-    /arrivals of j aren't random/,
+    /arrivals of “j” aren't random/,
   ],
   ["highly variable service", oneServerDesign(140, {}, serves(10, 2, { variability: 2 })), /db has several servers/],
   ["a quorum", hardCase("1 of 3"), /quorum/],

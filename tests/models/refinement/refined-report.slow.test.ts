@@ -74,7 +74,9 @@ describe("a design with a gap", () => {
     expect(journey.exactness.halfWidth95Percent).toBeLessThanOrEqual(2.5);
     expect(journey.analyticLatencyMs).toEqual(analytic.journeys[0]?.latencyMs);
     expect(describeRefinement(designOf(boundedQueueDesign()), report)).toEqual([
-      expect.stringMatching(/^The latency of j comes from a short simulation \(±[\d.]+% at 95% confidence\), because /),
+      expect.stringMatching(
+        /^The latency of “j” comes from a short simulation \(±[\d.]+% at 95% confidence\), because /,
+      ),
     ]);
   });
 

@@ -59,7 +59,7 @@ function answerOutage(state: SolvedState, effect: ScenarioEffect): WhatIfAnswer 
 }
 
 describe.each([
-  { name: "a lending library", text: lendingSketch, down: "Catalog: writes and Loans requests" },
+  { name: "a lending library", text: lendingSketch, down: "writes to Catalog and Loans requests" },
   { name: "a design with one writer", text: oneWriterSketch, down: "Orders requests" },
 ])("the rows of $name", ({ text, down }) => {
   const light = once(() => solveAt(text, 300));

@@ -52,11 +52,11 @@ interface Case {
   readonly loads: Readonly<Record<string, number>>;
 }
 
-const scatters = "Find order asks every shard";
+const scatters = "“Find order” asks every shard";
 const outOfSync = "Orders DB and Order search can get out of sync";
 const streamsToSearch = "Fill Order search from a change stream of Orders DB";
-const needsStrong = "Receipt requires strong consistency but can read stale data";
-const needsOwnWrites = "Users may not see their own writes in Receipt";
+const needsStrong = "“Receipt” requires strong consistency but can read stale data";
+const needsOwnWrites = "Users may not see their own writes in “Receipt”";
 
 // biome-ignore format: a table
 const cases: Readonly<Record<string, Case>> = {
@@ -66,7 +66,7 @@ const cases: Readonly<Record<string, Case>> = {
   "a read across drawn shards": { text: designs.drawnShards, title: scatters, fix: "Shard Order by email", loads: { "shard-1": 150, "shard-2": 150 } },
   "a key with few values": { text: designs.keyedBy("is_active (few values)"), title: "Events DB has a hot shard", fix: "Shard Event by id", loads: { "events-db": 3000 } },
   "a holder without writes": { text: designs.wrongStore, title: "Reads from Order docs find no Order", fix: "Fill Order docs from a change stream of Orders DB", loads: { "orders-db": 100, "order-docs": 1000 } },
-  "a route to another store": { text: designs.twoStores(" -> orders db"), title: "Browse can't find Product", fix: "Read from Products DB", loads: { "orders-db": 100, "products-db": 1000 } },
+  "a route to another store": { text: designs.twoStores(" -> orders db"), title: "“Browse” can't find Product", fix: "Read from Products DB", loads: { "orders-db": 100, "products-db": 1000 } },
   "a fallback to another store": { text: designs.fallbackTo("Invoice"), title: "The fallback to Archive finds no Order", fix: "Fill Archive from a change stream of Orders DB", loads: { archive: 100 } },
   "a dual write by the reader": { text: designs.dualWrite("api"), title: outOfSync, fix: streamsToSearch, loads: { "order-search": 300, "order-search-writer": 100 } },
   "a dual write by another service": { text: designs.dualWrite("search api"), title: outOfSync, fix: streamsToSearch, loads: { "order-search": 300, "order-search-writer": 100 } },
@@ -75,8 +75,8 @@ const cases: Readonly<Record<string, Case>> = {
   "a strong read of a replica": { text: designs.readsReplicas("strong"), title: needsStrong, fix: "Read from the primary of Orders DB", loads: { "orders-db": 300 } },
   "a writer's read of a replica": { text: designs.readsReplicas("read-your-writes"), title: needsOwnWrites, fix: "Turn on read-your-writes for the replicas of Orders DB", loads: { "orders-db": 100 } },
   "a strong read of a cache": { text: designs.readsCache("strong", ", ttl: 30 s"), title: needsStrong, fix: "Read from Orders DB", loads: { "orders-db": 300, "order-cache": 0 } },
-  "a cache that never expires": { text: designs.readsCache("eventual"), title: "Receipt can read Order data of any age from Order cache", fix: "Expire entries of Order cache after 5\u00a0min", loads: { "order-cache": 200 } },
-  "a backlog": { text: designs.readsCopy("eventual", "indexer (x1, capacityPerSecond: 50)"), title: "Receipt can read Order data of any age from Order search", fix: "Run 4 instances of Indexer", loads: { indexer: 100 } },
+  "a cache that never expires": { text: designs.readsCache("eventual"), title: "“Receipt” can get Order data of any age from Order cache", fix: "Expire entries of Order cache after 5\u00a0min", loads: { "order-cache": 200 } },
+  "a backlog": { text: designs.readsCopy("eventual", "indexer (x1, capacityPerSecond: 50)"), title: "“Receipt” can get Order data of any age from Order search", fix: "Run 4 instances of Indexer", loads: { indexer: 100 } },
   // 100 writes/s of 5 kB are 16 TB a year.
   "a disk that fills": { text: designs.growing("5 kB each"), title: "Orders DB will run out of disk space", fix: "Increase the disk to 50\u00a0TB", loads: { "orders-db": 100 } },
 };
@@ -109,7 +109,7 @@ it.each([
 
 it("describes a scatter-gather read with its keys and its queries", () => {
   expect(dataRisks(analyze(sketchFrom(designs.scatterWithCopy())).report)[0]?.impact).toBe(
-    "It reads by email, and the shard key is user_id. Its 400\u00a0req/s become 3,200 queries, and it fails if any shard is down.",
+    "The journey reads by email, and the shard key is user_id. Its 400\u00a0req/s become 3,200 queries, and it fails if any shard is down.",
   );
 });
 
@@ -155,7 +155,7 @@ describe("an overload", () => {
       const need = { id: "orders-db", node: "orders-db", resource: "capacity", utilization } as const;
       return addShards(context, context.node("orders-db"), { ...need, target: fraction * utilization });
     };
-    expect(offerFor(0.1)).toBe("More shards can't relieve Orders DB, because Find order asks every shard.");
+    expect(offerFor(0.1)).toBe("More shards can't relieve Orders DB, because “Find order” asks every shard.");
     const offer = offerFor(0.5);
     const after = solve(present(isRemedy(offer) ? offer : null).apply(design)).report;
     // One more shard changes the utilization by under 5%.
@@ -200,7 +200,7 @@ it("compares a product against the store's queries", () => {
   const state = solve(sketchFrom(designs.scatterWithoutCopy()));
   const steps = answerSwap(state, { type: "swap", target: "orders-db", to: "DynamoDB" });
   const { lists, reason } = present(valueOrNull(runToEnd(steps)));
-  const byEmail = "Find order reads Order by email (400\u00a0reads/s).";
+  const byEmail = "“Find order” looks up Order by email (400\u00a0reads/s).";
   expect(lists[0]).toMatchObject({ title: "Data in Orders DB", items: expect.arrayContaining([{ text: byEmail }]) });
   expect(lists[1]?.items[0]?.text).toMatch(/^Ad hoc queries: .* This matters here: Find order/);
   expect(reason).toContain(`you lose ad hoc queries. ${byEmail}`);

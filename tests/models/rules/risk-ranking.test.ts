@@ -161,7 +161,7 @@ it("reports a day of data at risk with daily backups even if no RPO is set", () 
 
 it.each([
   [1000, 200, null],
-  [10, 200, "j would miss its p50 latency SLO of 10\u00a0ms"],
+  [10, 200, "“j” would miss the p50 latency SLO of 10\u00a0ms"],
   [1000, 4, "more j requests would fail or be slow"],
 ])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, exceededLimit) => {
   const text: DesignText = {
@@ -260,8 +260,8 @@ it.each([
 });
 
 it.each([
-  [["j"], "api outage takes down j"],
-  [["j", "k"], "api outage takes down j and k"],
+  [["j"], "api outage takes down “j”"],
+  [["j", "k"], "api outage takes down “j” and “k”"],
   [["j", "k", "l"], "api outage takes down all 3 journeys"],
 ])("names the journeys %j instead of all requests if another client has no journey", (ids, title) => {
   const { risks } = reportOf({

@@ -29,10 +29,10 @@ test.each<[Move["type"][], number]>([
 });
 
 test.each<[Move["type"], Parameters<typeof forum>[0], RegExp]>([
-  ["cache", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
-  ["read-replicas", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
-  ["batching", { read: { consistency: "read-your-writes" } }, /Browse requires read-your-writes/],
-  ["batching", { write: { name: "Checkout" } }, /Users must know that the write in Checkout succeeded/],
+  ["cache", { read: { consistency: "strong" } }, /“Browse” requires strong consistency/],
+  ["read-replicas", { read: { consistency: "strong" } }, /“Browse” requires strong consistency/],
+  ["batching", { read: { consistency: "read-your-writes" } }, /“Browse” requires read-your-writes/],
+  ["batching", { write: { name: "Checkout" } }, /Users must know that “Checkout” requests succeeded/],
   ["cache", { write: { ratePerSecond: 1200 } }, /75% of the operations on db are writes/],
   ["shards", { db: { hotShardShare: 0.95 } }, /shards can't split a hot key/],
 ])("%s is ruled out for %j", (type, options, reason) => {
@@ -52,7 +52,7 @@ test.each([
 
 test("a queue says that users no longer wait for the write", () => {
   expect(offerOf(contextOf(forum()), { type: "batching", node: "db" })).toMatchObject({
-    tradeOff: expect.stringMatching(/^Users no longer wait for the write in Post/),
+    tradeOff: expect.stringMatching(/^“Post” requests no longer wait for the write/),
   });
 });
 

@@ -92,5 +92,5 @@ test("an outage whose backlog stays below the timeout makes requests slow, and f
   const effects = [{ type: "down", target: "elasticsearch", amount: 1, forMs: 3_600_000 }] as const;
   const answer = present(valueOrNull(runToEnd(answerQuestion(solve(design), { type: "failure", effects }))));
   expect(Number(answer.impact?.slowRequests) / (800 * 3600)).toBeCloseTo(1, 1);
-  expect(`${answer.result} ${answer.reason}`).toMatch(/^No requests fail, but.* In a longer outage, Search is down/);
+  expect(`${answer.result} ${answer.reason}`).toMatch(/^No requests fail, but.* In a longer outage, “Search” is down/);
 });

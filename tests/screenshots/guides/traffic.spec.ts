@@ -36,7 +36,7 @@ test("traffic.md", async ({ page }) => {
     await enter(journeyField(page, "Request rate from Shoppers"), "8k/s");
     await expectQuoted(answer(page), "Stripe is overloaded");
     await expect(answer(page)).toContainText("it gets 400/s, and its quota is 100");
-    await enter(journeyField(page, "Rate of Order service: writes"), "40");
+    await enter(journeyField(page, "Rate of Writes to Order service"), "40");
     await expectQuoted(answer(page), "Handles 8,000 req/s");
   });
 
@@ -99,12 +99,12 @@ test("traffic.md", async ({ page }) => {
     await button("Add Order").click();
     await enter(inspectorField(page, "Shard key of Order"), "user_id");
     await enter(inspectorField(page, "Size of Order"), "2");
-    await button("Add “Shoppers: writes Order”").click();
+    await button("Add “Writes: Order”").click();
     await button("Add “Track order: reads Order”").click();
-    await enter(inspectorField(page, "Track order reads Order by"), "order_id");
-    for (const text of ["2.5 TB/year", "Track order asks every shard", "500 req/s become 1,500 queries"])
+    await enter(inspectorField(page, "“Track order” reads Order by"), "order_id");
+    for (const text of ["2.5 TB/year", "“Track order” asks every shard", "500 req/s become 1,500 queries"])
       await expectQuoted(data, text);
-    await enter(inspectorField(page, "Track order reads Order by"), "user_id");
+    await enter(inspectorField(page, "“Track order” reads Order by"), "user_id");
     await expect(data).not.toContainText("asks every shard");
   });
 });

@@ -59,7 +59,7 @@ test(guide, async ({ page, context }) => {
     await expect(panel).toContainText("takes 1 min to fail over");
     await panel.getByRole("button", { name: "What fails: Orders Postgres" }).click();
     const rows = panel.getByRole("grid", { name: "Impact of each outage" }).getByRole("row");
-    await expect(rows).toContainText([/Orders Postgres/, /Order queue.*Shoppers: writes/]);
+    await expect(rows).toContainText([/Orders Postgres/, /Order queue.*Writes/]);
     await rows.getByRole("gridcell", { name: "Order queue" }).click();
     await expect(panel.getByRole("button", { name: "What fails: Order queue" })).toBeVisible();
   });

@@ -233,7 +233,7 @@ journey Find: reads Order by email 1200/s { agents -> portal -> orders db }`);
   expect(openAlone(proposed, 1).report.risks.map(({ rule }) => rule)).toContain("structure.cold-origin");
   const risks = compare(unwrap(saveProposal(design, { id: "a", name: "A", proposed }))).options[0]?.risks;
   const resolved = risks?.resolved.map(({ title }) => title);
-  expect(resolved).toEqual(expect.arrayContaining(["Orders DB is overloaded", "Find asks every shard"]));
+  expect(resolved).toEqual(expect.arrayContaining(["Orders DB is overloaded", "“Find” asks every shard"]));
   expect(JSON.stringify(risks?.added)).not.toContain("is empty");
 });
 

@@ -17,12 +17,12 @@ order service -> orders db, stripe`);
 
 test("a typed rate is set, the guesses share the rest, and too much offers a new total", async () => {
   const { callRate } = await renderEditor(shop);
-  await enter("Rate of Order service: writes (guessed)", "12");
+  await enter("Rate of Writes to Order service (guessed)", "12");
   await waitFor(() => expect(callRate("Order service", "Stripe")).toBeCloseTo(12));
   expect(callRate("Users", "Gateway")).toBeCloseTo(1000);
-  expect(await find("textbox", "Rate of Order service: reads (guessed)")).toHaveValue("468");
+  expect(await find("textbox", "Rate of Reads to Order service (guessed)")).toHaveValue("468");
 
-  await enter("Rate of Order service: reads (guessed)", "2000");
+  await enter("Rate of Reads to Order service (guessed)", "2000");
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2012));
   await click("button", /Set the total to 2,01/);
   await waitFor(() => expect(screen.queryByText(/but their total is set to/)).toBeNull());
@@ -34,9 +34,9 @@ test("a typed rate is set, the guesses share the rest, and too much offers a new
 
 test("clearing a cell returns to the total, and Escape discards invalid text", async () => {
   const { callRate } = await renderEditor(shop);
-  await enter("Rate of Order service: reads (guessed)", "2000");
+  await enter("Rate of Reads to Order service (guessed)", "2000");
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(2000));
-  const cell = await find("textbox", "Rate of Order service: reads");
+  const cell = await find("textbox", "Rate of Reads to Order service");
   await userEvent.clear(cell);
   await userEvent.keyboard("{Enter}");
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(1000));
@@ -50,7 +50,7 @@ test("clearing a cell returns to the total, and Escape discards invalid text", a
 
 test("a name makes a row an ordinary journey with the same traffic", async () => {
   const { callRate } = await renderEditor(shop);
-  await click("button", /^p99 of Order service: writes/);
+  await click("button", /^p99 of Writes to Order service/);
   await enter("Journey name", "Checkout");
   expect(await find("textbox", "Rate of Checkout")).toHaveValue("50");
   await waitFor(() => expect(callRate("Gateway", "Order service")).toBeCloseTo(500));
@@ -59,7 +59,7 @@ test("a name makes a row an ordinary journey with the same traffic", async () =>
 
 test("the client's inspector shows and sets the total, which includes named journeys", async () => {
   const { callRate, select } = await renderEditor(shop);
-  await click("button", /^p99 of Order service: writes/);
+  await click("button", /^p99 of Writes to Order service/);
   await enter("Journey name", "Checkout");
   select("Users");
   expect(await find("textbox", "Request rate of Users")).toHaveValue("1,000");

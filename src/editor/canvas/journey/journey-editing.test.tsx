@@ -46,7 +46,7 @@ test("a rate on the connection into a row's service sets the row, and on a share
   const shared = into("Orders DB");
   await waitFor(() => expect(session.getState().reportRevision).toBe(session.getState().modelRevision));
   const form = rateFormOf(session.getState(), shared.edge, shared.own);
-  expect(form).toMatchObject({ label: expect.stringMatching(/in Order service: writes$/), text: "" });
+  expect(form).toMatchObject({ label: expect.stringMatching(/in Writes to Order service$/), text: "" });
   act(() => expect(applyRate(session, shared.edge, "120/s", shared.own)).toBeNull());
   await waitFor(() => expect(into("Orders DB").own?.perSecond).toBeCloseTo(120));
   expect(into("Order service").own?.perSecond).toBeCloseTo(40);

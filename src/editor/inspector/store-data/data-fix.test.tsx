@@ -16,7 +16,7 @@ journey Find order: reads Order by email 400/s { app -> api }`),
   );
   const keys = () => [...session.getDesign().entities.values()].map(({ shardKeys }) => shardKeys?.["orders-db"]?.field);
   select("Orders DB");
-  const risk = await find("article", "Find order asks every shard");
+  const risk = await find("article", "“Find order” asks every shard");
   // The fix is never a disabled button without a reason.
   expect(risk.querySelector("button:disabled")).toBeNull();
   await click("button", "Shard Order by email", risk);
@@ -36,8 +36,8 @@ test("says that a read without a field is assumed to be by the shard key", async
   select("Orders DB");
   const table = await find("table", "Used by");
   expect(table).toHaveTextContent("assumed to be by the shard key");
-  expect(await find("textbox", "Mine reads Order by", table)).toHaveAttribute("placeholder", "shard key");
-  await enter("Mine reads Order by", "user_id");
+  expect(await find("textbox", "“Mine” reads Order by", table)).toHaveAttribute("placeholder", "shard key");
+  await enter("“Mine” reads Order by", "user_id");
   expect(table).not.toHaveTextContent("assumed");
 });
 
@@ -49,7 +49,7 @@ post search holds Post`),
     { analyses: ["fix"] },
   );
   select("Posts DB");
-  await click("button", "Add “Users: writes Post”");
+  await click("button", "Add “Writes: Post”");
   expect(await find("button", "Add a journey that uses it")).toHaveFocus();
   expect(await find("table", "Used by")).toHaveTextContent("Share of load");
   expect(await find("table", "Copies")).toHaveTextContent("Post search");

@@ -7,7 +7,7 @@ import { dataRisksOf } from "#src/analysis/risks/open-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Entity, EntityUse } from "#src/core/design/entities/entity.ts";
-import { entityName, journeyLabel, journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
+import { entityName, journeyLabel, journeyWording, nodeName } from "#src/core/design/names.ts";
 import { accessesOf } from "#src/core/results/entity-accesses.ts";
 import type { EntityAccess, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -130,14 +130,15 @@ function AddUse({ design, entities }: { readonly design: Design; readonly entiti
   const choices = [...design.journeys.values()].flatMap((journey) => {
     const { id: journeyId, operation = "read", uses = [] } = journey;
     const unused = entities.filter(({ id }) => uses.every(({ entity }) => entity !== id));
-    const name = journeyPhrase(design, journeyId);
-    const subject = journeyWithVerb(design, journeyId, `${operation}s`, "use");
+    const { label, phrase, isPlural } = journeyWording(design, journeyId);
+    // A label such as "Reads" already has the verb.
+    const subject = isPlural ? `${label}:` : `${label}: ${operation}s`;
     return unused.map((entity, index) => ({
       id: `${journeyId} ${index}`,
       label: `${subject} ${entityName(entity)}`,
       isSuggested: uses.length === 0,
       onSelect: () =>
-        session.runOrNotify(`Change data of ${name}`, setUse, { journeyId, entity: entity.id, operation }),
+        session.runOrNotify(`Change data of ${phrase}`, setUse, { journeyId, entity: entity.id, operation }),
     }));
   });
   const suggestions = choices.filter(({ isSuggested }) => isSuggested);

@@ -52,7 +52,7 @@ test("says which entity a guessed row reads, and by which key", async () => {
   act(() => selectJourney(session, required(rowId, "a row")));
   await click("button", "Add a read or write");
   await click("menuitemcheckbox", "Reads Order");
-  await enter(/reads Order by$/, "email");
+  await enter(/look up Order by$/, "email");
   const usesOfJourneys = () => [...session.getDesign().journeys.values()].flatMap(({ uses }) => uses ?? []);
   expect(usesOfJourneys()).toEqual([{ entity: "entity-order", by: "email" }]);
 

@@ -14,7 +14,7 @@ test("the data section shows the impact of a region outage, and which reads can 
   const design = await templateDesign("disaster-recovery");
   const text = textOf(design);
   expect(text).toContain("| Region A. Warm standby (inferred) | 1 min to 10 min (meets the RTO) |");
-  expect(text).toMatch(/\| Replica DB B\. Read by Read a record \| Replication from Primary DB A \| About \d+ ms \|/);
+  expect(text).toMatch(/\| Replica DB B\. Serves “Read a record” \| Replication from Primary DB A \| About \d+ ms \|/);
   expect(text).not.toMatch(/undefined|NaN|\[object/);
 });
 

@@ -81,7 +81,7 @@ test("a journey without a route is the worst gap", async () => {
   const rides = await startCurrentRecording("ride-hailing");
   const sketch = "Riders -> load balancer -> API -> DynamoDB";
   const { asked, check } = raiseGap(rides, sketch);
-  expect(asked.text).toMatch(/^"Update driver location" isn't connected/);
+  expect(asked.text).toMatch(/^“Update driver location” isn't connected/);
   expect(check(sketch).text).toBe("Answer by changing the diagram.");
   expect(check(`${sketch}\nDrivers -> load balancer`).isClosed).toBe(true);
 });

@@ -25,7 +25,7 @@ test("states a failure's requirement after the prediction, unless the design alr
     { type: "curve-ball", ball: curveball, effects: [effect] },
   ];
   const answered: InterviewEventData = { type: "answered", asked: question.id, value: [1] };
-  const requirement = "From now on, Follow a link must survive this.";
+  const requirement = "From now on, “Follow a link” must survive this.";
   expect(lastLine(...start)).toBe(question.text);
   expect(lastLine(...start, answered)).toContain(requirement);
   expect(lastLine(...start, { type: "recovered", ball: curveball.id, sinceMs: 0 }, answered)).not.toContain(

@@ -59,7 +59,7 @@ const accepted = appendSteps(
   { type: "recovered", ball: outageId, sinceMs: 0 },
   { type: "over", ball: outageId },
 );
-const outage = "Stripe outage takes down Place an order";
+const outage = "Stripe outage takes down “Place an order”";
 
 function analyzeFinal(one: Recording) {
   const final = lastDesign(one);

@@ -40,7 +40,7 @@ test("an async replica fails requests until its failover, and loses writes that 
   const { event, result, after } = await prepare("ticket-booking", tickets, "holds-down");
   expect([outcomesOf(event), result.holds]).toEqual([["loses-data", "failover"], false]);
   expect(result.found).toMatch(
-    /^60,000 Hold seats requests fail during the 1\smin failover.*\(4 in total\).*can't be lost/,
+    /^60,000 “Hold seats” requests fail during the 1\smin failover.*\(4 in total\).*can't be lost/,
   );
   expect(result.advice).toContain("“Seats DB with a standby”");
   expect(after("Seats DB with a standby")).toMatchObject({ holds: true, found: expect.stringContaining("60,000") });
@@ -71,7 +71,7 @@ test("a second bucket is a repair only if it gets the photos", async () => {
 test("a cache's misses fail while its database is down, but the event can accept that", async () => {
   const { event, result } = await prepare("social-feed", feed, "profiles-down");
   expect([outcomesOf(event), result.holds]).toEqual([["fails", "nothing"], true]);
-  expect(result.found).toMatch(/^\d+% of Open a profile requests fail.*Only cache misses are affected/);
+  expect(result.found).toMatch(/^\d+% of “Open a profile” requests fail.*Only cache misses are affected/);
 });
 
 test("a gateway outage covers every instance, and following its advice repairs it", async () => {
@@ -131,7 +131,7 @@ test("a write survives a cache outage because it skips the cache", async () => {
   const outage = { ...genericFailure("skip", { type: "down", parts: ["cache"] }, ""), journey: "post" };
   const text = "Readers -> load balancer -> API -> Cache, Cassandra";
   const { result } = await prepare("social-feed", text, outage.id, outage);
-  expect(result.found).toBe("Publish a post keeps working");
+  expect(result.found).toBe("“Publish a post” keeps working");
 });
 
 test("a database shows the load that a cache outage adds, even if it has headroom", async () => {

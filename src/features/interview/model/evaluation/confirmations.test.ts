@@ -163,7 +163,7 @@ test("a route that's corrected after the end is saved, listed, and scored", () =
   expect([isCached(ended), isCached(read.value)]).toEqual([false, true]);
   expect(stepsOf(ended, createReplay(read.value)(endTimeOf(ended.events)), "redirect")).toContain("redis");
   expect(describeCorrections(read.value)).toEqual([
-    expect.stringMatching(/^The candidate corrected the route of "Follow a link": .*Redis/),
+    expect.stringMatching(/^The candidate corrected the route of “Follow a link”: .*Redis/),
   ]);
 });
 

@@ -99,7 +99,7 @@ describe("paths", () => {
     const { result } = await evaluate("url-shortener", shortener("cassandra"), () => ({
       confirmations: { journeys: ["shorten"], roles: {} },
     }));
-    expect(result("cached")).toMatchObject({ holds: null, found: expect.stringContaining('route of "Follow a link"') });
+    expect(result("cached")).toMatchObject({ holds: null, found: expect.stringContaining("route of “Follow a link”") });
     expect(["common answered-shorten", "common needed", "common in-time"].map((id) => result(id)?.holds)).toEqual([
       true,
       true,
@@ -137,7 +137,7 @@ describe("data", () => {
     const { result } = await evaluate("url-shortener", links);
     expect(result("common answered-redirect")).toMatchObject({
       holds: false,
-      found: '"Follow a link" reads only Redis, and the links are in Cassandra',
+      found: "“Follow a link” reads only Redis, and the links are in Cassandra",
       cause: result("common no-loose-ends")?.cause,
     });
   });

@@ -33,7 +33,7 @@ const takeAll = (hints: HintSet | null) => hintLevels.map((level) => hintEvent(h
 test("hints go from a question to the concept to the advice, and the question outlines nothing", () => {
   const item = conditionItem("cached");
   expect(takeAll(hintsFor([unmet("cached", "mid")]))).toEqual([
-    { type: "hint", item, level: 1, text: `Think about "Follow a link". ${roleGuidance.cache.question}` },
+    { type: "hint", item, level: 1, text: `Think about “Follow a link”. ${roleGuidance.cache.question}` },
     { type: "hint", item, level: 2, text: expect.stringContaining(roleGuidance.cache.concept), at: ["api"] },
     { type: "hint", item, level: 3, text: "The design has no cache. Add a cache.", at: ["api"] },
   ]);

@@ -29,7 +29,7 @@ test("fails a read of a store that holds other data, and says that the placement
   const { result, details } = await judge("ticket-booking", wrongStore);
   expect(result("answered-browse")).toMatchObject({
     holds: false,
-    found: '"View the seat map" reads only Email templates, and the seat statuses are in Seats DB',
+    found: "“View the seat map” reads only Email templates, and the seat statuses are in Seats DB",
   });
   expect(details).toContain("The bookings live in: Seats DB (suggested)");
 });
@@ -141,7 +141,7 @@ test("routes a read to the service that has its data, and keeps small writes out
 Editors -> Sockets (websocket gateway) -> Document service -> Operations (cassandra), S3`;
   const { result, details } = await judge("collaborative-editor", text);
   expect(result("answered-open")?.holds).toBe(true);
-  expect(details).toContain('"Edit a document": Editors, Sockets, Document service, Operations\n');
+  expect(details).toContain("“Edit a document”: Editors, Sockets, Document service, Operations\n");
 });
 
 test("routes a real-time journey by a component's type if its name fits only other journeys", async () => {
