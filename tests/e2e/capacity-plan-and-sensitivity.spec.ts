@@ -43,6 +43,7 @@ test("the load slider previews the scaling plan, which applies in one undo step"
     await expect(preview).toHaveCount(0);
     await expect(loadSlider(page)).toBeFocused();
     await expect(cards).toHaveCount(previewed);
+    await expect(page.getByRole("button", { name: "Keep load" })).toBeVisible();
     await undo.click();
     await expect(cards).toHaveCount(3);
     await expect(undo).toHaveCount(0);

@@ -1,8 +1,9 @@
 // @vitest-environment dom
+import { screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
-import { enter, find } from "#tests/support/dom/user.ts";
+import { click, enter, find } from "#tests/support/dom/user.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 test("the load field takes a rate or a multiple of the peak load", async () => {
@@ -26,4 +27,13 @@ test("the load field takes a rate or a multiple of the peak load", async () => {
   expect(field).toHaveAccessibleDescription(/200 to 200,000 req\/s \(0\.1× to 100×\)/);
   await enter("Load", "x5y");
   expect(field).toHaveAccessibleDescription(/Enter a rate.* a multiple, such as 5x/);
+});
+
+test("Keep makes the previewed load the peak, and gives the focus to the slider", async () => {
+  await renderEditor(withLayout(sketchFrom("users 2k/s -> api -> postgres")));
+  await enter("Load", "5x");
+  await click("button", "Keep load");
+  expect(await find("slider", "Load")).toHaveFocus();
+  expect(screen.queryByRole("button", { name: /^(Keep|Reset) load/ })).toBeNull();
+  expect(await enter("Load", "2x")).toHaveValue("20,000");
 });

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { totalUserCount } from "#src/analysis/compile/journey-rates.ts";
 import { totalPeakRate } from "#src/analysis/compile/peak-rates.ts";
 import { maxLoadOf, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
@@ -54,6 +54,9 @@ export function LoadControl(): ReactNode {
   const load = (plan && planLoad) ?? sessionLoad;
   const limit = plan === null ? maxLoad : null;
   const isOver = limit !== null && load > limit;
+  // The buttons take their space from the slider, so they neither appear nor disappear during a drag.
+  const [hadButtonsAtDrag, setHadButtonsAtDrag] = useState<boolean | null>(null);
+  const hasButtons = hadButtonsAtDrag ?? load !== 1;
   const rateAt = (multiple: number): number => roundRate(multiple * peakRate);
   const formatRate = (multiple: number): string => formatNumber(rateAt(multiple), { digits: 12 });
   const percent = (multiple: number): string => `${positionOf(multiple, range) * 100}%`;
@@ -86,62 +89,71 @@ export function LoadControl(): ReactNode {
   }
 
   return (
-    <div ref={control} className={styles["control"]}>
-      <b aria-hidden="true">Load</b>
-      <div className={styles["field"]}>
-        {/* A preview isn't an edit, so its rejected text isn't saved with the design. */}
-        <FieldStoreContext value={pageFieldStore}>
-          <CompactNumberField
-            label="Load"
-            unit="req/s"
-            value={rateAt(load)}
-            baseValue={peakRate}
-            step={rateAt(0.1)}
-            onCommit={previewRate}
-          />
-        </FieldStoreContext>
+    <>
+      <div ref={control} className={styles["control"]} data-load-control>
+        <b aria-hidden="true">Load</b>
+        <div className={styles["field"]}>
+          {/* A preview isn't an edit, so its rejected text isn't saved with the design. */}
+          <FieldStoreContext value={pageFieldStore}>
+            <CompactNumberField
+              label="Load"
+              unit="req/s"
+              value={rateAt(load)}
+              baseValue={peakRate}
+              step={rateAt(0.1)}
+              onCommit={previewRate}
+            />
+          </FieldStoreContext>
+        </div>
+        <Slider
+          {...range}
+          label="Load"
+          value={load}
+          round={plan === null ? snapToRoundRate : roundToTwoDigits}
+          nextValue={nextLogValue}
+          valueText={joinNonEmpty(
+            [`${formatRate(load)} requests per second`, isOver && "above max throughput", stepTitle],
+            ", ",
+          )}
+          onChange={preview}
+          onDragChange={(isDragging) => setHadButtonsAtDrag(isDragging ? hasButtons : null)}
+        >
+          {limit === null ? null : <span className={styles["beyond"]} style={{ left: percent(limit) }} />}
+          {isOver ? (
+            <span
+              className={styles["excess"]}
+              style={{ left: percent(limit), right: `calc(100% - ${percent(load)})` }}
+            />
+          ) : null}
+          {unique(plan?.steps.map(({ fromLoad }) => fromLoad) ?? [])
+            .slice(1)
+            .map((start) => (
+              <span key={start} className={styles["step"]} style={{ left: percent(start) }} />
+            ))}
+        </Slider>
       </div>
-      <Slider
-        {...range}
-        label="Load"
-        value={load}
-        round={plan === null ? snapToRoundRate : roundToTwoDigits}
-        nextValue={nextLogValue}
-        valueText={joinNonEmpty(
-          [`${formatRate(load)} requests per second`, isOver && "above max throughput", stepTitle],
-          ", ",
-        )}
-        onChange={preview}
-      >
-        {limit === null ? null : <span className={styles["beyond"]} style={{ left: percent(limit) }} />}
-        {isOver ? (
-          <span className={styles["excess"]} style={{ left: percent(limit), right: `calc(100% - ${percent(load)})` }} />
-        ) : null}
-        {unique(plan?.steps.map(({ fromLoad }) => fromLoad) ?? [])
-          .slice(1)
-          .map((start) => (
-            <span key={start} className={styles["step"]} style={{ left: percent(start) }} />
-          ))}
-      </Slider>
-      <div className={styles["preview"]} inert={load === 1}>
-        <span>Preview</span>
-        {plan === null && keep?.disabledReason === null ? (
-          <Button
-            size="small"
-            variant="primary"
-            aria-label="Keep load"
-            onClick={() => {
-              keep.action.run();
-              endPreview();
-            }}
-          >
-            Keep
+      {hasButtons ? (
+        <div className={styles["buttons"]}>
+          {load === sessionLoad && keep?.disabledReason === null ? (
+            <Button
+              size="small"
+              variant="primary"
+              aria-label="Keep load"
+              onClick={({ detail }) => {
+                // The button can appear under the second click of a double-click on the slider.
+                if (detail > 1) return;
+                keep.action.run();
+                endPreview();
+              }}
+            >
+              Keep
+            </Button>
+          ) : null}
+          <Button size="small" aria-label="Reset load" onClick={endPreview}>
+            Reset
           </Button>
-        ) : null}
-        <Button size="small" aria-label="Reset load" onClick={endPreview}>
-          Reset
-        </Button>
-      </div>
-    </div>
+        </div>
+      ) : null}
+    </>
   );
 }

@@ -19,7 +19,7 @@ interface SliderProps {
   readonly valueText?: string;
   /** Called on every change. */
   readonly onChange: (value: number) => void;
-
+  readonly onDragChange?: (isDragging: boolean) => void;
   /** Content that's drawn on the track, under the thumb. */
   readonly children?: ReactNode;
 }
@@ -35,7 +35,7 @@ export function Slider({
   nextValue = (from, direction, large) => from + direction * step * (large ? 10 : 1),
   valueText,
   onChange,
-
+  onDragChange,
   children,
 }: SliderProps) {
   const track = useRef<HTMLDivElement>(null);
@@ -43,6 +43,11 @@ export function Slider({
   const [dragging, setDragging] = useState(false);
   const range = { min, max, scale };
   const percent = `${positionOf(value, range) * 100}%`;
+
+  function changeDragging(isDragging: boolean): void {
+    setDragging(isDragging);
+    onDragChange?.(isDragging);
+  }
 
   function limit(raw: number): number {
     return roundToDigits(clamp(raw, min, max), 12);
@@ -94,14 +99,14 @@ export function Slider({
         event.preventDefault();
         event.currentTarget.setPointerCapture(event.pointerId);
         thumb.current?.focus();
-        setDragging(true);
+        changeDragging(true);
         moveTo(valueAtPointer(event));
       }}
       onPointerMove={(event) => {
         if (dragging) moveTo(valueAtPointer(event));
       }}
-      onPointerUp={() => setDragging(false)}
-      onPointerCancel={() => setDragging(false)}
+      onPointerUp={() => changeDragging(false)}
+      onPointerCancel={() => changeDragging(false)}
     >
       <div ref={track} className={styles["track"]}>
         <div className={styles["fill"]} style={{ width: percent }} />
