@@ -52,6 +52,6 @@ export async function simulateQuestion(session: Session): Promise<void> {
   }
   const { effects } = question;
   const expected = answer?.impact && expectedRun(effects, answer.impact);
-  if (saved && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, expected);
+  if (saved && effects.some(({ atMs }) => atMs !== undefined)) simulateScenario(session, saved.id, { expected });
   else simulate(session, effects, { expected, ...(saved && { title: savedQuestionTitle(design, saved) }) });
 }

@@ -39,14 +39,14 @@ describe("simulate", () => {
     const fixedDesign = sketchFrom("users 100/s -> api x3 -> postgres");
     simulate(session, [{ type: "down", target: db }], { fixedDesign, recoveryMs: 120_000 });
     expect(simulator.requests[0]?.design.nodes).toBe(fixedDesign.nodes);
-    expect(simulator.requests[0]?.seconds).toBe(150);
+    expect(simulator.requests[0]?.seconds).toBe(20 + 120 + 20);
     expect(state().design).toBe(design);
   });
 
   test("shows a long recovery after an even longer spike", () => {
     const { session, simulator } = open();
     simulate(session, [{ type: "traffic", amount: 5, forMs: 600_000 }], { recoveryMs: 400_000 });
-    expect(simulator.requests[0]?.seconds).toBe(10 + 600 + 400 + 20);
+    expect(simulator.requests[0]?.seconds).toBe(120 + 600 + 400 + 20);
   });
 
   test("lasts long enough to show a standby's failover", () => {
@@ -82,7 +82,7 @@ describe("simulate", () => {
     const { session, simulator, requestedEffects } = open();
     showFailure(session, [{ type: "down", target: db }]);
     await simulateQuestion(session);
-    expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000, forMs: 600_000 }]);
+    expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 120_000, forMs: 600_000 }]);
     showQuestion(session, { type: "swap", target: db, to: "DynamoDB" });
     await simulateQuestion(session);
     expect(simulator.requests[1]?.design.nodes.get(db)?.product).toMatch(/DynamoDB/i);

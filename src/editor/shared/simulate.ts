@@ -24,16 +24,15 @@ export interface SimulateOptions {
   /** The expected time to recover, which the run is extended to show. Defaults to the failover time. */
   readonly recoveryMs?: number;
   readonly expected?: ExpectedRun | undefined;
-  readonly speed?: SimulationSpeed;
+  /** The user's choice. Otherwise, the speed depends on the run's length. */
+  readonly speed?: SimulationSpeed | undefined;
 }
 
-/**
- * Plays a simulation on the canvas, replacing any other. Effects without a start time begin after 10 healthy seconds.
- */
+/** Plays a simulation on the canvas, replacing any other. Effects without a start time follow a healthy lead-in. */
 export function simulate(
   session: Session,
   effects: readonly ScenarioEffect[] = [],
-  { expected, recoveryMs = expected?.recoveryMs ?? 0, speed = 1, ...labels }: SimulateOptions = {},
+  { expected, recoveryMs = expected?.recoveryMs ?? 0, speed, ...labels }: SimulateOptions = {},
 ): void {
   const { design, report, load } = session.getState();
   const blocker = uiStore(session).get(simulationBlockerSlice);
@@ -46,8 +45,12 @@ export function simulate(
     return;
   }
   const failoverMs = longestFailoverMs(labels.fixedDesign ?? design, catalog, effects);
-  const schedule = schedulePlayback(effects, totalArrivalRate(design, report), recoveryMs || failoverMs);
-  play(session, { ...labels, ...schedule, expected, recoveryMs, load, speed });
+  const schedule = schedulePlayback(effects, totalArrivalRate(design, report, load), {
+    recoveryMs: recoveryMs || failoverMs,
+    settledMs: expected?.settledMs === undefined ? undefined : Math.max(expected.settledMs, failoverMs),
+    speed,
+  });
+  play(session, { ...labels, ...schedule, expected, recoveryMs, load });
 }
 
 /** Asks for a rate, and calls `start` once it's analyzed. Leaving the client without a rate cancels the request. */
@@ -64,14 +67,18 @@ function afterFirstRate(session: Session, start: () => void): void {
 }
 
 /** Plays a saved scenario, in which an effect without a start time begins with the run. */
-export function simulateScenario(session: Session, id: string, expected?: ExpectedRun): void {
+export function simulateScenario(
+  session: Session,
+  id: string,
+  options: Pick<SimulateOptions, "expected" | "speed"> = {},
+): void {
   const design = session.getDesign();
   const scenario = design.scenarios.get(id);
   const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
   const problem = scenario && checkSavedQuestion(design, catalog, scenario);
   if (problem) session.notify("problem", problem.message);
   else if (scenario !== undefined)
-    simulate(session, effects, { title: savedQuestionTitle(design, scenario), scenarioId: id, expected });
+    simulate(session, effects, { ...options, title: savedQuestionTitle(design, scenario), scenarioId: id });
 }
 
 /** Adds a failure at the playhead. */

@@ -83,7 +83,7 @@ export async function expectSinglePointsOfFailure(page: Page): Promise<void> {
 
 export async function expectCacheOutage(page: Page): Promise<void> {
   await expect(player(page).getByRole("heading")).toContainText("Redis");
-  // The first 10 seconds are healthy.
+  // The run starts healthy.
   await expect(componentNode(page, "Redis").getByText("Down", { exact: true }).last()).toBeVisible({ timeout: 45_000 });
   await expect(componentNode(page, "PostgreSQL").getByText("Overloaded", { exact: true })).toBeVisible();
   await expect(player(page).getByRole("figure", { name: "Successful requests" })).toBeInViewport({ ratio: 1 });

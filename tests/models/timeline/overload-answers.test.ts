@@ -158,7 +158,7 @@ test.each([
 
 test.each([
   [30, []],
-  [600, ["Recovery takes 60 min. This run stops after the first 30 s of it."]],
+  [600, ["Recovery takes 60 min. This run stops after the first 5 min of it."]],
 ])(
   "the simulation of a %d s spike charts its backlog, and shows the recovery or says that it doesn't",
   (seconds, notes) => {
@@ -167,7 +167,21 @@ test.each([
     const effects = [{ ...spike(8, seconds), journey }];
     const expected = expectedRun(effects, timed(designOf(text), effects).impact);
     expect(expected).toMatchObject({ journey, backlogNode: "worker" });
-    const differences = describeDifferences(expected, schedulePlayback(effects, 300, present(expected.recoveryMs)));
+    const differences = describeDifferences(
+      expected,
+      schedulePlayback(effects, 300, { recoveryMs: present(expected.recoveryMs) }),
+    );
     expect(differences.map((each) => each.replaceAll("\u00a0", " "))).toEqual(notes);
   },
 );
+
+test("the simulation of a long spike ends once the design has settled, and says so", () => {
+  const effects = [spike(3, 3600)];
+  const expectedOf = (settings: object) => expectedRun(effects, timed(designOf(oneService(settings)), effects).impact);
+  expect(expectedOf({}).settledMs, "the overload lasts as long as the spike").toBeUndefined();
+  const expected = expectedOf({ instances: 4 });
+  const schedule = schedulePlayback(effects, 300, { settledMs: expected.settledMs });
+  expect(describeDifferences(expected, schedule).join().replaceAll("\u00a0", " ")).toBe(
+    "This run shows the first 50 s of 60 min.",
+  );
+});

@@ -113,7 +113,8 @@ function TimeLabels({ first, totalMs }: { readonly first: FailurePeriod | undefi
       <span>{position !== null && position < 0.13 ? "" : formatSimulatedTime(0)}</span>
       {first === undefined || position === null ? null : (
         <span className={styles["markerLabel"]} data-before={position > 0.45} style={{ left: `${position * 100}%` }}>
-          {formatSimulatedTime(Math.round(first.startMs / 1000))}: {first.label}
+          {formatSimulatedTime(first.startMs < 1000 ? first.startMs / 1000 : Math.round(first.startMs / 1000))}:{" "}
+          {first.label}
         </span>
       )}
       <span>{position !== null && position > 0.8 ? "" : formatSimulatedTime(totalMs / 1000)}</span>

@@ -6,6 +6,7 @@ import { statusLabels } from "#src/analysis/metrics/simulation/completion-rate.t
 import { describeDifferences } from "#src/analysis/metrics/simulation/expected-run.ts";
 import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
@@ -62,13 +63,11 @@ export function Player({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Says how the run differs from the what-if answer that it plays, until the user changes either. */
+/** Says how the run differs from the question that it plays, until the user changes its effects. */
 function AnswerNote() {
   const note = useShownRun(({ config, effects }) => {
-    const { expected } = config;
-    return expected && !expected.isOutdated && effects === config.effects
-      ? describeDifferences(expected, config).join(" ")
-      : "";
+    const expected = config.expected?.isOutdated ? undefined : config.expected;
+    return effects === config.effects ? describeDifferences(expected, config).join(" ") : "";
   });
   return note ? (
     <div role="note" className={styles["summary"]}>
@@ -139,21 +138,20 @@ function Title() {
   );
 }
 
-const speedOptions = [
-  { value: "1", label: "1×" },
-  { value: "10", label: "10×" },
-  { value: "max", label: "Max" },
-];
-const slowMotionOption = { value: "0.1", label: "0.1×" };
-
+/** Offers the usual speeds, the one that the run started at, and slow motion while it's on. */
 function SpeedControl() {
   const playback = usePlaybackCommands();
-  const speed = useUi(playbackSlice, (state) => String(state.selectedSpeed));
+  const speed = useUi(playbackSlice, (state) => state.selectedSpeed);
+  const initialSpeed = useShownRun((run) => run.config.speed);
+  const options = unique([1, 10, initialSpeed, speed])
+    .filter((each) => typeof each === "number")
+    .toSorted((first, second) => first - second)
+    .map((each) => ({ value: String(each), label: `${each}×` }));
   return (
     <SegmentedControl
       label="Speed"
-      value={speed}
-      options={speed === slowMotionOption.value ? [slowMotionOption, ...speedOptions] : speedOptions}
+      value={String(speed)}
+      options={[...options, { value: "max", label: "Max" }]}
       onChange={(next) => playback.setSpeed(next === "max" ? next : Number(next))}
     />
   );

@@ -3,6 +3,7 @@ import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { pruneWhatIfEffects } from "#src/editor/session/prune-what-if-effects.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import type { SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
 import { shownRun, simulate, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";
 import { playbackCommands } from "#src/editor/ui-store/playback.ts";
 import { useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -20,7 +21,7 @@ export function useRunLifecycle(): void {
     run.revision !== revision ? "design" : run.config.load !== load ? "load" : null,
   );
   const failure = useShownRun((run) => run.failure);
-  const isShortened = useShownRun(({ config }) => config.intervalMs < 1000) === true;
+  const isShortened = useShownRun(({ config }) => config.seconds < 60) === true;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each further edit restarts the timer.
   useEffect(() => {
@@ -47,20 +48,19 @@ function restartOrStop(session: Session, changed: "design" | "load"): void {
   const { isLive, isPlaying, selectedSpeed } = playback.getState();
   const isAdvancing = isLive ? run.state === "running" : isPlaying;
   if (isAdvancing && run.config.fixedDesign === undefined && hasTraffic(session.getDesign())) {
-    restart(session, run);
-    playback.setSpeed(selectedSpeed);
+    restart(session, run, selectedSpeed);
     session.notify("info", `The ${changed} changed, so the simulation restarted.`);
     return;
   }
   playback.close();
-  const action = { label: "Simulate again", run: () => restart(session, run) };
+  const action = { label: "Simulate again", run: () => restart(session, run, selectedSpeed) };
   session.notify("info", `The ${changed} changed, so the simulation stopped.`, action);
 }
 
-function restart(session: Session, { config, effects }: SimulationRun): void {
+function restart(session: Session, { config, effects }: SimulationRun, speed: SimulationSpeed): void {
   const design = session.getDesign();
   const { scenarioId = "", recoveryMs = 0 } = config;
   const expected = config.expected && { ...config.expected, isOutdated: true };
-  if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, expected);
-  else simulate(session, pruneWhatIfEffects(design, effects), { expected, recoveryMs });
+  if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, { expected, speed });
+  else simulate(session, pruneWhatIfEffects(design, effects), { expected, recoveryMs, speed });
 }

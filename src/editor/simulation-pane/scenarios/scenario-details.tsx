@@ -1,6 +1,6 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { schedulePlayback } from "#src/analysis/metrics/simulation/playback-schedule.ts";
+import { lastChangeMs } from "#src/analysis/metrics/simulation/playback-schedule.ts";
 import { describeEffect, formatEffectTiming } from "#src/analysis/what-if/format-effect.ts";
 import { savedQuestionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { updateScenario } from "#src/core/design/commands/scenario-commands.ts";
@@ -18,6 +18,9 @@ interface ScenarioDetailsProps {
   readonly scenario: Scenario;
 }
 
+/** The timeline has at least six steps, and three after the last change. */
+const axisStepMs = 10_000;
+
 /** Edits a scenario's effects. Each change is one undo step. */
 export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
   const { run } = useSessionCommands();
@@ -25,7 +28,7 @@ export function ScenarioDetails({ design, scenario }: ScenarioDetailsProps) {
   const [error, setError] = useState<string | null>(null);
   const { effects = [] } = scenario;
   const title = savedQuestionTitle(design, scenario);
-  const runMs = schedulePlayback(effects, 0).seconds * 1000;
+  const runMs = axisStepMs * Math.max(6, Math.ceil(lastChangeMs(effects) / axisStepMs) + 3);
   const isReadOnly = useIsReadOnly();
 
   const toggle = (index: number): void => setExpandedIndex(index === expandedIndex ? null : index);
