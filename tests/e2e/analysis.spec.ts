@@ -44,7 +44,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
 
   await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {
     await expect(answer(page)).toContainText(/^Handles 38,200\sreq\/s.*first limit, at 1\.8× this load/u);
-    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/first limit/);
     // The latency SLO is missed just before saturation.
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*1\.8× this load/);
     const bars = await openSection(page, "Limits");

@@ -12,7 +12,7 @@ test("auto layout can be canceled, and fits 29 legible names beside the pane", a
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
-  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/bottleneck/i, { timeout: 60_000 });
+  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/first limit/, { timeout: 60_000 });
   const messages = page.getByRole("region", { name: "Messages" });
   const progress = messages.getByRole("progressbar", { name: "Auto layout" });
   const undo = page.getByRole("button", { name: "Undo: Auto layout" });

@@ -13,7 +13,7 @@ test("a group collapses into one card, and finding a member expands it again", a
   const before = await positionOfMailer();
 
   await orders.getByRole("button", { name: "Collapse group" }).click();
-  await expect(orders).toHaveAccessibleName(/4 components, .*200 per second in, Checkout 63% utilization, bottleneck/);
+  await expect(orders).toHaveAccessibleName(/4 components, .*200 per second in, Checkout 63% utilization, first limit/);
   await expect(connections(page)).toHaveCount(3);
   await expect(page.getByRole("group", { name: /^Gateway to Orders, 2 connections, 200\sper second/ })).toBeAttached();
   await expect(page.getByRole("button", { name: "Undo: Collapse Orders" })).toBeVisible();

@@ -193,7 +193,7 @@ test("editing an overloaded design starts no worker and computes no hidden chart
     await expect(answer(page)).toContainText(`gets ${rate + 40}/s`);
     await waitForBackgroundResults(page);
     await expect(page.getByRole("list", { name: "Fixes" })).toBeVisible();
-    await expect(componentNode(page, "NGINX").locator("[data-step-numbers]")).toContainText(String(rate));
+    await expect(componentNode(page, "NGINX").locator("[data-numbers]")).toContainText(String(rate));
   }
   expect(await count("worker")).toBe(workerCount);
   expect(await count("curve")).toBe(0);

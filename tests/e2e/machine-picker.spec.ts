@@ -14,7 +14,7 @@ test("choosing a machine takes three actions, and gives the capacity and cost th
   await openHome(page);
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
-  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/bottleneck|overloaded/i);
+  await expect(componentNode(page, "Elasticsearch")).toHaveAccessibleName(/first limit|overloaded/);
   const inspector = inspectorPane(page);
   const machine = inspector.getByRole("button", { name: /^Machine/ });
   const capacity = inspector.getByText(/^It gets .+ about/);

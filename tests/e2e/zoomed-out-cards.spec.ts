@@ -25,17 +25,20 @@ test("a 29-component design shows its names, status, steps, and merged connectio
   await expect(busyNumbers).toBeVisible();
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 
-  await test.step("a healthy card shows numbers on hover, on focus, and with the setting", async () => {
+  await test.step("a tiny healthy card shows numbers on hover, on focus, and with the setting", async () => {
     const card = componentNode(page, "Order service");
     const [numbers, name] = [card.locator("[data-numbers]"), card.locator("[data-name]")];
     const labels = page.locator("[data-label-of]").filter({ hasText: /\/s/ });
+    await expect(numbers).toBeVisible();
+    await expect(page.locator("[data-tag]")).toHaveText(/^First limit, at/);
+    await wheelZoomTo(page, 0.35);
+    await page.mouse.move(0, 0);
     await expect(numbers).toBeHidden();
-    await expect(page.locator("[data-tag]")).toHaveCount(0);
+    await expect(busyNumbers).toBeVisible();
     const nameBox = await name.boundingBox();
     await card.hover();
     await expect(numbers).toBeVisible();
     expect(await name.boundingBox()).toEqual(nameBox);
-    await wheelZoomTo(page, 0.46);
     await page.mouse.move(0, 0);
     await card.press("Tab");
     await expect(labels).toHaveCount(1);
@@ -46,7 +49,9 @@ test("a 29-component design shows its names, status, steps, and merged connectio
     await runCommand(page, "Show all numbers");
     await page.reload();
     await expect(numbers).toBeVisible({ timeout: 30_000 });
+    await wheelZoomTo(page, 0.35);
     await page.mouse.move(0, 0);
+    await expect(numbers).toBeVisible();
     await expect(labels.first()).toBeVisible();
     await runCommand(page, "Show all numbers");
     await expect(numbers).toBeHidden();
@@ -68,7 +73,7 @@ test("a 29-component design shows its names, status, steps, and merged connectio
   const step = componentNode(page, "Order service").locator("[data-step]");
   await expect(step).toHaveText(/^\d+$/);
   const addedLatency = /adds (.+) to the mean/.exec((await step.getAttribute("aria-label")) ?? "")?.[1];
-  await expect(componentNode(page, "Order service").locator("[data-step-numbers]")).toHaveText(`60/s +${addedLatency}`);
+  await expect(componentNode(page, "Order service").locator("[data-numbers]")).toHaveText(`60/s${addedLatency}`);
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 
   await test.step("a journey's rates are clear of the cards and of each other", async () => {
@@ -79,7 +84,7 @@ test("a 29-component design shows its names, status, steps, and merged connectio
   await wheelZoomTo(page, 0.23);
   await expect.poll(() => legibleNames(page, 6)).toHaveLength(29);
   await expect(step).toBeVisible();
-  await expect(busyNumbers).toBeVisible();
+  await expect(componentNode(page, "Order service").locator("[data-numbers]")).toBeVisible();
 
   await test.step("a connection in a trunk can be inspected, selected, and highlighted on its own", async () => {
     await journeyRow(page, "Checkout").click();

@@ -156,9 +156,9 @@ describe("metrics", () => {
     expect(row.map((metric) => metric && formatCardMetric(metric))).toEqual([rate, "61,500%"]);
   });
 
-  test("a throttled component has its own fill and tag", () => {
+  test("a throttled component is red, and has its own tag", () => {
     const [, card] = cardsOf(500, { id: "limiter", kind: "rate-limiter", settings: { rateLimitPerSecond: 100 } });
-    expect(card && [toneOf(card), tagAppearance(card)?.text]).toEqual(["alert", "Throttled"]);
+    expect(card && [toneOf(card), tagAppearance(card)?.text]).toEqual(["over", "Throttled"]);
   });
 
   test("a caller that waits for an overloaded component has a colored status, but no outline or tag", () => {

@@ -4,8 +4,8 @@ import type { CardAppearance } from "./card-appearance.ts";
 import { cardScales, type NodeDetailLevel } from "./card-layout.ts";
 
 /**
- * Decides a card's fill and outline. `near` is an effect of a failure or a change elsewhere, and `alert` is a problem
- * other than an overload. `idle` also stands for a component that the selected journey doesn't use.
+ * Decides a card's fill and outline. `near` is an effect of a failure or a change elsewhere, and `alert` is a cause
+ * that isn't overloaded. `idle` also stands for a component that the selected journey doesn't use.
  */
 export type CardTone = "plain" | "idle" | "slowest" | "limit" | "near" | "alert" | "over" | "down";
 
@@ -14,7 +14,7 @@ export function toneOf(card: CardAppearance): CardTone {
   if (state === "down") return state;
   // The cause in a what-if answer can have spare capacity, as when it scales late.
   if (state === "over") return card.mark === undefined || card.bar?.state === "over" ? "over" : "alert";
-  if (card.isThrottled) return "alert";
+  if (card.isThrottled) return "over";
   if (card.isDegraded || card.mark?.tone === "near") return "near";
   if (card.journeyRole === "slowest") return "slowest";
   if (card.journeyRole === "off-path") return "idle";
@@ -35,10 +35,12 @@ export function tagAppearance(card: CardAppearance): TagAppearance | null {
   const problem = problemOf(card);
   const isSlowest = card.journeyRole === "slowest";
   if (limit?.isFirst && limit.hasTag) {
-    if (problem !== null) return { text: `First limit, ${problem.toLowerCase()}`, tone: "over" };
+    // Among red cards and tags, a red tag would be lost.
+    if (problem !== null) return { text: `First limit, ${problem.toLowerCase()}`, tone: "near" };
     if (isSlowest) return { text: "Slowest, first limit", tone: "slowest" };
     return { text: limit.multiple === undefined ? "First limit" : `First limit, at ${limit.multiple}`, tone: "limit" };
   }
+  if (problem !== null && isSlowest) return { text: `Slowest, ${problem.toLowerCase()}`, tone: "over" };
   if (problem !== null) return limit?.hasTag === false ? null : { text: problem, tone: "over" };
   return isSlowest ? { text: "Slowest step", tone: "slowest" } : null;
 }

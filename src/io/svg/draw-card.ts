@@ -90,19 +90,11 @@ function paintOf(card: CardAppearance, tone: CardTone, palette: DiagramPalette):
     case "near":
       return { ...plain, ring: near };
     case "alert":
-      return {
-        ...plain,
-        fill: palette.overWash,
-        ring: over,
-        inks: { ...plain.inks, near: over, nearText: palette.overText },
-      };
-    case "over":
-      return {
-        ...plain,
-        fill: over,
-        ring: over,
-        inks: { ...palette, ink: onOver, muted: onOver, overText: onOver, bar: onOver, near: onOver },
-      };
+      return { ...plain, fill: palette.overWash, ring: over };
+    case "over": {
+      const text = { ink: onOver, muted: onOver, overText: onOver, nearText: onOver };
+      return { fill: over, ring: over, statusInk: onOver, inks: { ...palette, ...text, bar: onOver, near: onOver } };
+    }
     default:
       return plain;
   }
@@ -152,7 +144,7 @@ function drawFace(
   if (state === "down")
     return svgRect(box, radius, 'fill="url(#down)"') + outline(`stroke="${palette.over}" stroke-dasharray="3 2"`);
   if (toneOf(card) === "idle")
-    return svgRect(box, radius, `fill="${fill}"`) + outline(`stroke="${palette.fieldLine}" stroke-dasharray="3 2"`);
+    return svgRect(box, radius, `fill="${fill}"`) + outline(`stroke="${color ? accent : palette.fieldLine}" stroke-dasharray="3 2"`);
   const thinOutline =
     journeyRole === "on-path" ? `stroke="${palette.brand}"` : `stroke="${accent}" stroke-opacity="${color ? 1 : 0.42}"`;
   return [

@@ -48,7 +48,7 @@ export async function expectOverview(page: Page, bottleneck: string): Promise<vo
     await expect(metricTile(page, name)).toBeInViewport({ ratio: 1 });
   }
   await expect(answer(page)).toContainText(/is the first limit, at [\d.]+× this load/);
-  await expect(componentNode(page, bottleneck)).toHaveAccessibleName(/bottleneck/);
+  await expect(componentNode(page, bottleneck)).toHaveAccessibleName(/first limit/);
   await expect(answer(page)).toBeInViewport({ ratio: 1 });
   await expect.poll(() => coveredComponents(page)).toEqual([]);
 }
