@@ -165,7 +165,7 @@ export interface DrawOptions extends Circumstances, ProposalOption {
   readonly title?: string | boolean;
   /** Adds a legend of the styles that the diagram uses. */
   readonly legend?: boolean;
-  /** Shows every rate and utilization. By default, only components above 70% utilization show them. */
+  /** Labels every connection with its rate. By default, only components show their rates. */
   readonly allNumbers?: boolean;
   /** The name or ID of a view to draw. Default "Everything". You can't combine it with `focus` or `journey`. */
   readonly view?: string;

@@ -51,7 +51,7 @@ export function addExportCommands(root: Command): void {
     .addOption(
       new Option("--journey <id>", "draw a journey as a sequence diagram (name or ID)").conflicts(["focus", "legend"]),
     )
-    .option("--all-numbers", "show every rate and utilization, not only those above 70%")
+    .option("--all-numbers", "also label every connection with its rate")
     .option("--legend", "add a legend of the styles that the diagram uses")
     .addOption(new Option("--scale <factor>", "scale factor for PNG output").choices(["1", "2", "3"]).default("2"))
     .addOption(fontOption())

@@ -101,7 +101,7 @@ test("a 29-component design shows its names, status, steps, and merged connectio
 
     const { x, y } = await pointOn(search, 1);
     await page.mouse.move(x - 10, y);
-    await expect(labels).toHaveText(/Browse only.*req\/s/);
+    await expect(labels).toHaveText(/“Browse” only.*req\/s/);
     await page.mouse.click(x - 10, y);
     await expect(search).toHaveClass(/selected/);
     expect(await layerOf(search)).toBeGreaterThan(await layerOf(order));

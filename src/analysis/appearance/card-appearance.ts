@@ -14,7 +14,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { Color } from "#src/core/design/style/style.ts";
 import { isThrottled, type NodeCanvasMetrics, type NodeDemand } from "#src/core/results/loads-report.ts";
-import { formatCount, formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { formatNumber, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
 import type { LimitMark } from "./limit-marks.ts";
@@ -224,15 +224,17 @@ export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateN
 }
 
 export function formatMachineCount(machines: number): string {
-  return machines > 1 ? `×${formatCount(machines)}` : "";
+  return machines > 1 ? `×${formatNumber(machines, { digits: 7 })}` : "";
 }
 
 /** Returns what a caption adds to the count of machines beside the name. */
 function subtitleOf(caption: string, machines: number): string {
   if (machines <= 1) return withoutDefaults(caption);
-  const repeats = ["auto", ...["instance", "node", "broker"].map((noun) => formatUnits(machines, noun))];
-  const clauses = caption.replace(/^[\d,]+ × /, "").split(", ");
-  return joinClauses(...clauses.filter((clause) => !repeats.includes(clause)));
+  const [first = "", ...rest] = caption.replace(/^[\d,]+ × /, "").split(", ");
+  // "8 instances" repeats "×8", but "8 shards" says more.
+  const [, count] = /^([\d,]+) [a-z]+$/.exec(first) ?? [];
+  const isRepeat = `×${count}` === formatMachineCount(machines) && !startsWithShards(first);
+  return joinClauses(!isRepeat && first, ...rest.filter((clause) => clause !== "auto"));
 }
 
 /** Keeps the clauses of a single machine's caption that have news: "80% hit rate", but not "1 node" or "Managed". */

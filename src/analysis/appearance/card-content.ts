@@ -107,15 +107,12 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
 }
 
 /** Moves the name down from the card's top edge, as far as the numbers allow. */
-const headerPadding = { whole: 3, medium: 5, small: 1, least: 0, tiny: 2 } as const;
-const countInset = 11;
-const countGap = 3;
-
-/** A count is smaller than the numbers, so that it fits beside most names. */
-export const countFontSizes = { whole: 12, medium: 15 } as const;
+const headerPadding = { whole: 3, medium: 5, small: 1, least: -2, tiny: 2 } as const;
+const countInset = 9;
+const countGap = 1;
 
 function countWidthOf({ count = "" }: CardText, { level }: NameOptions): number {
-  return count !== "" && hasMetricText(level) ? textWidth(count, countFontSizes[level]) : 0;
+  return count !== "" && hasMetricText(level) ? textWidth(count, cardScales[level].fontSize) : 0;
 }
 
 const iconCardInset = 4;

@@ -149,7 +149,9 @@ export function layoutName(name: string, options: NameOptions, space: NameSpace 
     const isCramped = wide.fontSize > beside.fontSize || (isSplit && wide.lines.join(" ") === text);
     const fitted = isCramped ? wide : beside;
     const { fontSize, lines } = fitted;
-    const naturalHeight = Math.round(fontSize * (fontSize < 20 ? 1.18 : 1.06));
+    // The numbers need the space below a second line.
+    const largeLeading = level === "least" && !isSketch ? 0.96 : 1.06;
+    const naturalHeight = Math.round(fontSize * (fontSize < 20 ? 1.18 : largeLeading));
     const lineHeight = Math.min(naturalHeight, Math.floor(space.height / lines.length));
     return { ...fitted, lineHeight, hasTile: tile > 0 && !isCramped };
   });

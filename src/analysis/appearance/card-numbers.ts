@@ -15,9 +15,9 @@ const rowWidth = 172;
 const rowMargins = 22;
 export const minRowGap = 6;
 
-/** A row of numbers has no space for a larger font inside a card. A tiny card's row hangs below it. */
+/** At the "least" level, the numbers are a little smaller than the name, to fit below its second line. */
 export function numberFontSize(level: NodeDetailLevel): number {
-  return cardScales[level === "least" ? "small" : level].fontSize;
+  return cardScales[level].fontSize - (level === "least" ? 1 : 0);
 }
 
 /**

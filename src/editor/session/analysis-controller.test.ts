@@ -1,5 +1,8 @@
 import { expect, test, vi } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 
 test("the curve is requested only while it's shown, and an outdated one is dropped", () => {
   const { session, state, engine } = openSession(designWith("a"));
@@ -19,4 +22,21 @@ test("the curve is requested only while it's shown, and an outdated one is dropp
   sendCurve();
   expect(state().curve).toBeNull();
   expect(changeLoad.mock.calls.map(([{ withCurve }]) => withCurve)).toEqual([true, true, false]);
+});
+
+test("the first limit stays while it's computed again, and an interview hides it", () => {
+  const design = sketchFrom("users 100/s -> api x2");
+  const prepared = prepareAnalysis(design, catalog);
+  const report = prepared.ok ? reportAt(prepared.value, 1) : expect.unreachable();
+  const { session, state, engine } = openSession(design);
+  engine.listener({ type: "headline", revision: 1, load: 1, headline: report });
+  expect(state().firstLimit?.members).toEqual(["api"]);
+
+  const { withScaling: _, ...unscaled } = report;
+  const pending = { ...unscaled, loadLimit: null, isMaxLoadWithinTargetsPending: true } as const;
+  engine.listener({ type: "headline", revision: 2, load: 1, headline: pending });
+  expect(state().firstLimit?.members).toEqual(["api"]);
+
+  session.setRedaction(["api"]);
+  expect(state().firstLimit).toBeNull();
 });

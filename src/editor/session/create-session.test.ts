@@ -333,6 +333,8 @@ describe("analysis", () => {
     const reportAt = (load: number) =>
       ({
         load,
+        loadLimit: null,
+        breakingLoads: [],
         nodes: [
           { id: "a", demandUtilization: load / 4 },
           { id: "b", demandUtilization: 0 },

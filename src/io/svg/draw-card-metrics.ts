@@ -10,7 +10,7 @@ import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 /** Positions in a full card, from its edges. The GIF export draws its metrics at the same positions. */
 export const metricsLayout = { inset: 11, fontSize: 13, baseline: 62, barTop: 68 } as const;
 /** The distance from the bottom of a card to its numbers, as in the card's CSS. */
-const rowBottoms = { whole: 10, medium: 10, small: 8, least: 5, tiny: -10 } as const;
+const rowBottoms = { whole: 10, medium: 10, small: 8, least: 2, tiny: -10 } as const;
 
 /** Defines the hatch pattern that marks a card that's down, without relying on color. */
 export function definePatterns({ over, canvas }: DiagramPalette): string {

@@ -1,5 +1,5 @@
 import { type CardAppearance, cardColors, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
-import { countFontSizes, layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { type CardIcon, riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { NumberRow } from "#src/analysis/appearance/card-numbers.ts";
@@ -185,10 +185,9 @@ function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: D
     ...data.lines.map((line) => drawLine(line, data.lineHeight, { ...muted, size: data.fontSize })),
     drawLine(content.caption, muted.size + 3, muted),
   ].join("");
-  if (count === null || !hasMetricText(options.level)) return header;
-  const size = countFontSizes[options.level];
-  const baseline = baselineAt(box.y + count.y + count.height / 2, size);
-  return header + svgText(box.x + count.x, baseline, card.count ?? "", { size, ink: palette.muted });
+  if (count === null) return header;
+  const baseline = baselineAt(box.y + count.y + count.height / 2, muted.size);
+  return header + svgText(box.x + count.x, baseline, card.count ?? "", muted);
 }
 
 export function drawRiskIcon({ x, y }: Position, severity: Severity, palette: DiagramPalette): string {

@@ -137,7 +137,7 @@ class RecordingEngine implements AnalysisEngine {
   }
   dispose(): void {}
   report(revision: number, load = 1): void {
-    const report = { maxLoad: revision, nodes: [] } as never;
+    const report = { maxLoad: revision, nodes: [], loadLimit: null, breakingLoads: [] } as never;
     this.listener({ type: "details", revision, load, report, pending: 0 });
   }
 }
