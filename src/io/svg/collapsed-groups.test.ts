@@ -23,9 +23,8 @@ test("collapsing changes no metric", () => {
 });
 
 test("draws a card with the contents, the entering traffic, and the busiest component", () => {
-  expect(textOf()).toContain("Orders 4 components 2 1 1 Mailer");
+  expect(textOf()).toContain("Orders 4 components 2 1 1 200/s in Checkout 63% First limit, at 1.6× Mailer");
   const text = textOf({ hasAllNumbers: true });
-  expect(text).toContain("Orders 4 components 2 1 1 200 req/s in Checkout 63% util");
   expect(text).toMatch(/200\/s 100\/s$/);
   expect(textOf()).not.toMatch(/Cart|Ledger|Idempotent/);
 });
@@ -44,7 +43,7 @@ test("gives the card the number of the first journey step inside it", () => {
   const flow = analysis.ok ? reportAt(analysis.value, 1, { withFlows: true }).journeys[0]?.flow : undefined;
   const path = flow && journeySteps(flow);
   const journey = path && { name: "Buy", isWrite: false, path };
-  expect(textOf({ journey: journey ?? null })).toContain(`2 1 1 ${path?.stepByNode.get("cart")?.label} Mailer`);
+  expect(textOf({ journey: journey ?? null })).toContain(`× ${path?.stepByNode.get("cart")?.label} Mailer`);
 });
 
 test("shows every component in reports and in exports to other tools", () => {

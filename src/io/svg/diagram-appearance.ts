@@ -119,7 +119,7 @@ export function diagramAppearance(
     return !hasWidth && journey?.path.edgeIds.has(id) === true ? "highlighted" : "normal";
   };
   // A failure or a change can move the first limit.
-  const hasLimit = fullReport !== null && !hasBlankMetrics && marks.size === 0;
+  const hasLimit = fullReport !== null && !hasBlankMetrics && marks.size === 0 && !downNodeIds?.size;
   const limits = hasLimit
     ? limitMarksOf(design, fullReport, firstLimitOf(design.shown?.main ?? design, fullReport))
     : null;

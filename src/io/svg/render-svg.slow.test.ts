@@ -69,15 +69,11 @@ describe("renderSvg", () => {
     expect(renderSvg(design, catalog, report, options)).toBe(renderSvg(design, catalog, again, options));
   });
 
-  test("shows names and sizes, and a healthy component's numbers only on request", async () => {
+  test("shows names, sizes, numbers, and the first limit", async () => {
     const design = await templateDesign("url-shortener");
-    const [quiet, full] = [false, true].map((hasAllNumbers) =>
-      textsOf(renderSvg(design, catalog, reportOf(design), { ...plain, hasAllNumbers })).join(" "),
-    );
-    for (const text of ["Redirect API 4 × c7g.2xlarge", "on cache miss", "Region eu-west"])
-      expect(quiet).toContain(text);
-    expect(quiet).not.toContain("util");
-    expect(full).toContain("54% util");
+    const text = textsOf(renderSvg(design, catalog, reportOf(design), plain)).join(" ");
+    expect(text).toContain("Redirect API c7g.2xlarge ×4 34,700/s 54% First limit, at 1.8×");
+    for (const label of ["on cache miss", "Region eu-west"]) expect(text).toContain(label);
   });
 
   test("shows icons, names, and instance counts but no metrics in sketch mode", async () => {
@@ -162,9 +158,10 @@ describe("renderSvg", () => {
       return withLegend.slice(without.length);
     };
     expect(legendOf("api x1 -> postgres")).toEqual(["Compute", "Data store", "Sync call"]);
+    expect(legendOf("api x3 -> postgres")).toContain("Multiple instances");
     const legend = legendOf("users 100/s -> api x3 -> redis, postgres with 4 shards\napi -> kafka -> worker");
     expect(legend).toEqual(
-      expect.arrayContaining(["Cache", "Multiple instances", "Async call", "Utilization by shard"]),
+      expect.arrayContaining(["Cache", "Async call", "Utilization by shard"]),
     );
     expect(legend.filter((label) => /Replication|External|Overloaded|step/.test(label))).toEqual([]);
   });
@@ -179,8 +176,9 @@ describe("renderSvg", () => {
     const texts = textsOf(renderSvg(design, catalog, report, { ...plain, journey }));
     expect(texts.join(" ")).not.toContain("miss");
     expect(renderSvg(design, catalog, report, { ...plain, hasAllNumbers: true })).toContain("miss");
-    expect(texts.filter((text) => /^\+[\d.]+\s.s$/.test(text))).toHaveLength(3);
-    expect(textsOf(renderSvg(design, catalog, report, plain)).filter((text) => text.startsWith("+"))).toEqual([]);
+    const isTime = (text: string): boolean => /^[\d.]+\s.s$/.test(text);
+    expect(texts.filter(isTime)).toHaveLength(3);
+    expect(textsOf(renderSvg(design, catalog, report, plain)).filter(isTime)).toEqual([]);
   });
 });
 
