@@ -107,7 +107,7 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
 }
 
 /** Moves the name down from the card's top edge, as far as the numbers allow. */
-const headerPadding = { whole: 3, medium: 5, small: 1, least: -2, tiny: 2 } as const;
+const headerPadding = { whole: 3, medium: 5, small: 1, least: -1, tiny: 2 } as const;
 const countInset = 9;
 const countGap = 1;
 

@@ -8,7 +8,14 @@ async function openWithReport() {
   await Promise.resolve();
   const emitReport = (pending = 0) => {
     const { modelRevision: revision, load } = state();
-    const report = { load, nodes: [], risks: [], loadLimit: null, breakingLoads: [], maxLoad: engine.requests.length } as never;
+    const report = {
+      load,
+      nodes: [],
+      risks: [],
+      loadLimit: null,
+      breakingLoads: [],
+      maxLoad: engine.requests.length,
+    } as never;
     engine.listener({ type: "details", revision, load, report, pending });
   };
   const add = (id: string) => session.run("Add", addNode, { node: node(id), kinds: testKinds });

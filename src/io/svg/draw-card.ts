@@ -144,7 +144,10 @@ function drawFace(
   if (state === "down")
     return svgRect(box, radius, 'fill="url(#down)"') + outline(`stroke="${palette.over}" stroke-dasharray="3 2"`);
   if (toneOf(card) === "idle")
-    return svgRect(box, radius, `fill="${fill}"`) + outline(`stroke="${color ? accent : palette.fieldLine}" stroke-dasharray="3 2"`);
+    return (
+      svgRect(box, radius, `fill="${fill}"`) +
+      outline(`stroke="${color ? accent : palette.fieldLine}" stroke-dasharray="3 2"`)
+    );
   const thinOutline =
     journeyRole === "on-path" ? `stroke="${palette.brand}"` : `stroke="${accent}" stroke-opacity="${color ? 1 : 0.42}"`;
   return [

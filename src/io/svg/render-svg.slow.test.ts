@@ -160,9 +160,7 @@ describe("renderSvg", () => {
     expect(legendOf("api x1 -> postgres")).toEqual(["Compute", "Data store", "Sync call"]);
     expect(legendOf("api x3 -> postgres")).toContain("Multiple instances");
     const legend = legendOf("users 100/s -> api x3 -> redis, postgres with 4 shards\napi -> kafka -> worker");
-    expect(legend).toEqual(
-      expect.arrayContaining(["Cache", "Async call", "Utilization by shard"]),
-    );
+    expect(legend).toEqual(expect.arrayContaining(["Cache", "Async call", "Utilization by shard"]));
     expect(legend.filter((label) => /Replication|External|Overloaded|step/.test(label))).toEqual([]);
   });
 
