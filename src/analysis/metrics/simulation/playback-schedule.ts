@@ -22,8 +22,10 @@ interface PlaybackOptions {
   readonly speed?: number | "max" | undefined;
 }
 
-/** The requests, summed over all components, that a laptop simulates per second. Most designs reach twice this. */
+/** The requests, summed over all components, that a laptop simulates per second for a demanding design. */
 const simulatedArrivalsPerSecond = 1_000_000;
+/** Most designs simulate this much faster. The others play as fast as they can, below the chosen speed. */
+const typicalSpeedup = 2;
 
 /**
  * In wall-clock seconds: the time to play and to compute the lead-in, and the same for the rest of the run. The
@@ -63,7 +65,7 @@ export function schedulePlayback(
   const eventSeconds = secondsToShow(effects, affordableSeconds, options);
   const autoSpeed = Math.min(
     speeds.find((each) => eventSeconds / each <= wallClock.run) ?? Number.POSITIVE_INFINITY,
-    largestUpTo(speeds, eventSpeed),
+    largestUpTo(speeds, typicalSpeedup * eventSpeed),
   );
   const speed = options.speed ?? autoSpeed;
   const playableLeadIn = wallClock.leadIn * Math.max(1, speed === "max" ? autoSpeed : speed);
