@@ -117,10 +117,10 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
     const saturation = splitUnit(formatThroughput(report, saturationLoad * peakRateOf(report)));
     return { label: "Saturates at", metric: { of: "design", figure: "maxLoad" }, ...saturation, ...missed };
   }
+  // At peak load, the status line already has this multiple.
+  const lead = load === 1 ? "Set" : `${formatLoadMultiple(report, maxLoad)} peak load, set`;
   const cause =
-    loadLimit === null
-      ? formatLoadLimit(design, report)
-      : `${formatLoadMultiple(report, maxLoad)} peak load, set by ${formatLimitCause(design, report, loadLimit)}.`;
+    loadLimit === null ? formatLoadLimit(design, report) : `${lead} by ${formatLimitCause(design, report, loadLimit)}.`;
   const tile = {
     ...base,
     ...(isUnscaled(report) && { label: "Max without scaling" }),
