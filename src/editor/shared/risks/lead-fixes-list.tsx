@@ -1,5 +1,5 @@
 import { ChevronDown } from "lucide-react";
-import { type MouseEvent, useId, useRef, useState } from "react";
+import { type MouseEvent, useEffect, useId, useRef, useState } from "react";
 import { applyLeadFix, type LeadFix, summarizeLeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
@@ -26,6 +26,11 @@ export function FixList({ nodeId }: FixListProps) {
   const fixes = useBackgroundAnalysis<typeof subject.type>({ ...subject, load, whatIfEffects });
   const failure = useSession((state) => state[subject.type].failure);
   const [showsOthers, setShowsOthers] = useState(false);
+  const list = useRef<HTMLUListElement>(null);
+  // The other fixes appear before their link, so Tab would skip them.
+  useEffect(() => {
+    if (showsOthers) list.current?.children[1]?.querySelector("button")?.focus();
+  }, [showsOthers]);
   // The placeholder keeps the height of the last list, so that the content below stays still while the user edits.
   const height = useRef<number>(undefined);
   const wasEmpty = useRef(false);
@@ -46,7 +51,7 @@ export function FixList({ nodeId }: FixListProps) {
   const otherCount = fixes.length - 1;
   return (
     <div ref={measure} className={styles["fixes"]}>
-      <ul aria-label="Fixes">
+      <ul ref={list} aria-label="Fixes">
         {fixes.slice(0, showsOthers ? undefined : 1).map((fix, index) => (
           <FixCard key={fix.title} fix={fix} isFirst={index === 0} isCompared={showsOthers && otherCount > 0} />
         ))}

@@ -19,4 +19,5 @@ test("Overview shows one fix, and opens its details and the other fixes on a cli
 
   await click("button", "1 other fix");
   expect(within(fixes).getAllByRole("button", { name: /^Apply: / })).toHaveLength(2);
+  expect(within(fixes).getByRole("button", { expanded: false })).toHaveFocus();
 });
