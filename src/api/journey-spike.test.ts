@@ -4,6 +4,7 @@ import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import * as api from "./api.ts";
 import { simulateDesign } from "./simulate-design.ts";
 import type { WhatIfOptions } from "./types.ts";
@@ -44,6 +45,11 @@ test.each([{ spike: 8, for: "10s", journey: "month-END invoicing" }, { question:
     });
   },
 );
+
+test.each(["Users: writes", "writes"])("a spike finds a generated journey as %s", (journey) => {
+  const { answer } = whatIf(sketchFrom("users reads 40/s writes 10/s -> api"), { spike: 8, for: "10s", journey });
+  expect(answer?.title).toMatch(/^Writes spike 8×/);
+});
 
 test("the simulator multiplies only that journey", async () => {
   const { report } = await simulateDesign(design, { scenario: "s", seconds: 10, warmup: 0, replications: 4, seed: 1 });

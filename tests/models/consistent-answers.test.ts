@@ -61,7 +61,7 @@ describe("an outage", () => {
     const { outages, describeAt } = outagesOf(zoned);
     const zone = outages.findIndex(({ loss, saturated }) => loss.scope === "zone" && saturated.length > 1);
     // The API is at 120%. The worker, at 150%, would fail a third.
-    expect(describeAt(zone)).toContain("17% of writes fail and 83% are slow.");
+    expect(describeAt(zone)).toContain("17% of writes from Users fail and 83% are slow.");
   });
 
   it("ranks above the tolerated ones if it causes brief errors", () => {

@@ -64,7 +64,7 @@ describe("without entities", () => {
       },
     ]);
     expect(table()).toContain(
-      "| DB. Serves “Track” | Writer | Unbounded (Writer can't keep up with the writes. Track requires read-your-writes",
+      "| DB. Serves “Track” | Writer | Unbounded (Writer can't keep up with the writes. “Track” requires read-your-writes",
     );
   });
 

@@ -61,3 +61,9 @@ test.each([
   const { design } = applyTextSyntax(`fans 4k/s -> gateway -> menu, booking; booking -> ${calls}; ${buy}`);
   expect(edgeRatesOf(design)["gateway>booking"]).toBe(rate);
 });
+
+test.each(["Fans: writes", "Writes"])("a journey header finds a client's writes as %j", (name) => {
+  const before = applyTextSyntax("fans reads 90/s writes 10/s -> api").design;
+  const { design } = applyTextSyntax(`journey "${name}": 25/s`, { design: before });
+  expect([ratesOf(design), design.nodes.size]).toEqual(["read 90, write 25", 2]);
+});

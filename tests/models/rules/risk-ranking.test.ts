@@ -162,7 +162,7 @@ it("reports a day of data at risk with daily backups even if no RPO is set", () 
 it.each([
   [1000, 200, null],
   [10, 200, "“j” would miss the p50 latency SLO of 10\u00a0ms"],
-  [1000, 4, "more j requests would fail or be slow"],
+  [1000, 4, "more “j” requests would fail or be slow"],
 ])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, exceededLimit) => {
   const text: DesignText = {
     nodes: [
@@ -245,7 +245,7 @@ it("says that a working set has outgrown the memory, and not that the database i
 
 it.each([
   [["j"], "db shard outage fails 25% of requests"],
-  [["j", "k"], "db shard outage fails 25% of j"],
+  [["j", "k"], "db shard outage fails 25% of “j”"],
 ])("doesn't say that a partial outage fails all requests if the journeys %j have no rates", (ids, title) => {
   const { risks } = reportOf({
     nodes: [client, ["api", "service", { instances: 1 }], ["db", "relational-database", { shards: 4 }]],

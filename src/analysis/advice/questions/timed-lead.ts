@@ -149,7 +149,7 @@ function describeErrors(impact: TimedImpact, showsCount: boolean): string | null
 function describeContext(design: Design, { journeys, before, after }: TimedImpact): string {
   const down = isDown(after) ? null : describeDownJourneys(design, journeys);
   const usual = journeys.some(alreadyFails) ? ` Normally, ${describeOutcome(before)}.` : "";
-  return down === null ? usual : ` ${down}.${usual}`;
+  return down === null ? usual : ` ${capitalize(down)}.${usual}`;
 }
 
 function describeLosses({ deadLetters, lostMessages }: TimedImpact): readonly string[] {

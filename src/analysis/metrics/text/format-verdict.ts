@@ -3,6 +3,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import {
   connectionName,
+  journeyClause,
   journeyPhrase,
   journeyRequests,
   journeyWithVerb,
@@ -241,6 +242,7 @@ export function formatTimeout(design: Design, { caller, callee, ms }: FailingTim
 
 function formatSymptom(design: Design, report: HeadlineReport, startsSentence: boolean): string | null {
   const { verdict, journeys } = report;
+  const withVerb = startsSentence ? journeyWithVerb : journeyClause;
   const loopEdge = design.edges.get(verdict.unboundedLoopEdge ?? "");
   if (loopEdge !== undefined)
     return `${connectionName(design, loopEdge)} repeats forever, and the metrics count only one iteration`;
@@ -251,7 +253,7 @@ function formatSymptom(design: Design, report: HeadlineReport, startsSentence: b
   }
   if (!verdict.overloaded || sloBeforeOverloads(design, report) !== undefined) {
     if (verdict.failing !== undefined && missedSlos(verdict).length === 0)
-      return `${journeyWithVerb(design, verdict.failing.journey, "has", "have")} an error rate of ${formatShare(verdict.failing.errorRate)}`;
+      return `${withVerb(design, verdict.failing.journey, "has", "have")} an error rate of ${formatShare(verdict.failing.errorRate)}`;
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
     if (worst === undefined) return null;
     const text = formatSlo(design, worst);
@@ -267,9 +269,9 @@ function formatSymptom(design: Design, report: HeadlineReport, startsSentence: b
     return `${subject.name} ${subject.count === 1 ? "is" : "are"} saturated${basis}`;
   }
   const { id = "", outcome = null } = journeys.find((journey) => !hasSteadyState(journey)) ?? {};
-  if (outcome === null) return `${journeyWithVerb(design, id, "has", "have")} no reliable result`;
-  if (isBacklogged(outcome)) return `${journeyWithVerb(design, id, "is", "are")} overloaded`;
-  return `No ${journeyRequests(design, id)} complete`;
+  if (outcome === null) return `${withVerb(design, id, "has", "have")} no reliable result`;
+  if (isBacklogged(outcome)) return `${withVerb(design, id, "is", "are")} overloaded`;
+  return `${startsSentence ? "No" : "no"} ${journeyRequests(design, id)} complete`;
 }
 
 /** Returns a phrase that names the cause and can follow "limited by". */

@@ -179,7 +179,7 @@ describe("severity", () => {
 api gateway -> catalog service x4: 99%
 api gateway -> checkout service x2: 1%
 checkout service -> postgres`);
-    expect(entries[0]).toMatchObject({ severity: "high", title: expect.stringMatching(/takes down “Checkout”/) });
+    expect(entries[0]).toMatchObject({ severity: "high", title: expect.stringMatching(/takes down Checkout/) });
   });
 
   it("is never high in a sound design", () => {

@@ -8,6 +8,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { findById, indexById, maxBy, unique } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
@@ -95,7 +96,7 @@ export function checkOutage(
   const outcome = isOnlySlow ? `can't keep up: ${describeOutcome(after)}` : outcomes[worst.verdict];
   const result =
     worst.verdict === "degraded" && impact && failsMoreOften(impact)
-      ? describeJourneyImpact(design, impact)
+      ? capitalize(describeJourneyImpact(design, impact))
       : `${name} ${outcome}`;
   const holds = !worst.isMiss;
   return {

@@ -12,7 +12,7 @@ import {
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import { deployedBase, evaluateVariant } from "#src/analysis/what-if/variant.ts";
-import { journeyClause, journeyPhrase, journeyRequests, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, journeyRequests, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
@@ -158,7 +158,7 @@ function findFailover({ design, consequence, path }: Situation): Finding | null 
   const harm =
     failed >= 1
       ? `${formatCount(Math.round(failed))} ${journeyRequests(design, path.journey)} fail`
-      : `${journeyClause(design, path.journey, "is", "are")} slow`;
+      : `${journeyWithVerb(design, path.journey, "is", "are")} slow`;
   const limitMs = design.requirements.recoveryTimeObjectiveMs ?? maxFailoverMs;
   const holds = brief.lastsMs <= limitMs;
   const tolerance = holds ? "A short failover is acceptable." : `It must take at most ${formatDurationMs(limitMs)}.`;
