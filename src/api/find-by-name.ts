@@ -7,7 +7,7 @@ import { throwInvalidValue } from "./design-error.ts";
 interface Named {
   readonly id: string;
   readonly name: string;
-  /** What people see, if it isn't the stored name. */
+  /** The displayed name, if it differs from the stored one. */
   readonly label?: string;
   /** Settles a tie between equal IDs. */
   readonly key?: string;

@@ -106,7 +106,7 @@ interface Wording {
   readonly isPlural: boolean;
 }
 
-/** What a generated name says about a journey. */
+/** The facts in a generated name. */
 interface Traffic {
   /** "reads", "writes", or "requests". */
   readonly noun: string;
