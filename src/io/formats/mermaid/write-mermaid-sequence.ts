@@ -1,7 +1,7 @@
 import { callLabel } from "#src/analysis/metrics/text/call-label.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import {
   directCalls,
   type JourneySequence,
@@ -17,10 +17,15 @@ const conditionLabels = { hit: "on cache hit", miss: "on cache miss", fallback: 
 /**
  * Exports a journey as a Mermaid sequence diagram. Async work stays at the call that starts it, and calls that never
  * run are left out. Comments record the component types and operations for a later import.
+ * @param name the title. An import finds the journey by it, so the default is the stored name.
  */
-export function writeMermaidSequence(stored: Design, sequence: JourneySequence): string {
+export function writeMermaidSequence(
+  stored: Design,
+  sequence: JourneySequence,
+  name = journeyName(stored, sequence.journey),
+): string {
   const design = designWithRow(stored, sequence.journey);
-  const { name = sequence.journey, operation = "read" } = design.journeys.get(sequence.journey) ?? {};
+  const { operation = "read" } = design.journeys.get(sequence.journey) ?? {};
   const ids = new Map([[sequence.source, "n0"]]);
   const idOf = (node: string): string => getOrCreate(ids, node, () => `n${ids.size}`);
 

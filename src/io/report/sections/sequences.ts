@@ -46,7 +46,7 @@ export function sequenceBlocks(
     const image = { svg, alt, width: textArea.width, height: printedHeight(layout) };
     return index > 0
       ? { type: "chart", image, data: [] }
-      : { type: "chart", image, data, mermaid: writeMermaidSequence(design, sequence) };
+      : { type: "chart", image, data, mermaid: writeMermaidSequence(design, sequence, name) };
   });
   return [heading(3, name, `sequence-of-${sequence.journey}`), ...charts];
 }
