@@ -19,7 +19,7 @@ const checkedFolders = [
 ];
 
 const nameReaders = /\/(?:(?:inference|component-api)\/names\/|util\/(?:words|search-|closest-match))/;
-const nameFunction = /(?:^|\.)(?:nodeName|journeyName|namesOf|nameOf)$/;
+const nameFunction = /(?:^|\.)(?:nodeName|journey(?:Name|Label|Phrase)|namesOf|nameOf)$/;
 /** An ID comes from the name that its record was created with. */
 const recordId = /(?:^|\.)(?:node|edge|journey|definition|from|to)\.id$/;
 /** Settings and metrics have a `name` too, but it's a fixed key. */

@@ -14,7 +14,7 @@ import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { analyze } from "#src/cli/analyze-command.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { rowsAndSloTotals } from "#src/core/results/journey-rows.ts";
 import { required } from "#src/core/util/required.ts";
@@ -124,8 +124,10 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);
-  const slowest = rowsAndSloTotals(report).find(({ id }) => latency.at(-1)?.startsWith(`${journeyName(design, id)}, `));
-  const p99 = cellOf(journeys, journeyName(design, slowest?.id ?? ""), "p99");
+  const slowest = rowsAndSloTotals(report).find(({ id }) =>
+    latency.at(-1)?.startsWith(`${journeyLabel(design, id)}, `),
+  );
+  const p99 = cellOf(journeys, journeyLabel(design, slowest?.id ?? ""), "p99");
   const missing = normalize(formatMissingLatency(slowest?.outcome ?? null));
   // If an overload fails requests, the tile has the p99 of the others in its details.
   const latencyDetails = normalize(headlineTiles(design, report, null).latency.description ?? "");

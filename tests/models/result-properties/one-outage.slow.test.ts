@@ -58,13 +58,13 @@ test.each([
       "readers reads 300/s -> api",
       "api -> postgres: on write, 3 retries, backoffMs: 1000",
     ].join("\n"),
-    title: "takes down writes, and fails 99.",
+    title: "takes down writes from Buyers, and fails 99.",
     isSolved: true,
   },
   {
     name: "a CDN serves stale data",
     text: "users reads 500/s -> fastly 90% hit rate -> api x3 -> postgres\neditors writes 500/s -> api",
-    title: "takes down writes, and fails 55% of requests",
+    title: "takes down writes from Editors, and fails 55% of requests",
     isSolved: true,
   },
 ])("a single point of failure quotes the outage table if $name", ({ text, title, isSolved }) => {

@@ -16,12 +16,12 @@ import type { SolvedState } from "#src/analysis/what-if/affected-subgraph.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { findById, maxBy, runToEnd, sumBy } from "#src/core/util/collections.ts";
-import { formatAvailability } from "#src/core/util/format.ts";
+import { capitalize, formatAvailability } from "#src/core/util/format.ts";
 import { once } from "#src/core/util/once.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
@@ -94,7 +94,7 @@ describe.each([
       const rows = rowsOf(report.journeys);
       for (const table of [downtimeTables, journeyCostTable]) {
         const markdown = markdownOf(table({ design, report }));
-        for (const { id } of rows) expect(markdown).toContain(`| ${journeyName(design, id)} |`);
+        for (const { id } of rows) expect(markdown).toContain(`| ${journeyLabel(design, id)} |`);
       }
       const allocated = sumBy(rows, ({ monthlyCost }) => monthlyCost ?? 0);
       expect(allocated + (report.cost.idleMonthlyCost ?? 0)).toBeCloseTo(Number(report.cost.monthlyTotal), 2);
@@ -105,7 +105,7 @@ describe.each([
     for (const state of [light(), overloaded()]) {
       const { risks } = withCheckedRisks(state.analysis, catalog, state.report);
       expect(risks.map(({ title }) => title).join()).toContain(`DB outage takes down ${down}`);
-      expect(answerOutage(state, dbOutage).result).toContain(`${down} are down`);
+      expect(answerOutage(state, dbOutage).result).toContain(`${capitalize(down)} are down`);
     }
   });
 
@@ -141,7 +141,7 @@ Payments -> DB, Card processor (external)`;
     const row = tileRow("availability");
     expect(design.journeys.has(row.id)).toBe(false);
     expect(listMetricChanges(design, risk, effect).find(({ name }) => name.startsWith("Availability"))).toMatchObject({
-      name: `Availability, ${journeyName(design, row.id)}`,
+      name: `Availability, ${journeyLabel(design, row.id)}`,
       before: formatAvailability(row.availability),
       after: formatAvailability(required(findRow(reportWithRows(solve(fixed)).journeys, row.id), "row").availability),
     });
@@ -151,7 +151,7 @@ Payments -> DB, Card processor (external)`;
     const { design } = parking();
     const row = tileRow("latency");
     const { rows, lists } = answerOutage(solve(design), { ...dbOutage, target: "card-processor" });
-    const subject = journeyName(design, row.id);
+    const subject = journeyLabel(design, row.id);
     expect(rows[0]).toMatchObject({
       subject,
       now: { text: formatLatency(row.latencyMs.p99) },
@@ -164,7 +164,7 @@ Payments -> DB, Card processor (external)`;
 
   test("stands for all rows that an outage takes down", () => {
     const { design } = parking();
-    expect(answerOutage(solve(design), dbOutage).rows[0]?.subject).toBe(journeyName(design, tileRow("latency").id));
+    expect(answerOutage(solve(design), dbOutage).rows[0]?.subject).toBe(journeyLabel(design, tileRow("latency").id));
   });
 
   test("adds no journey names to the router's connections if it has its own route", () => {

@@ -5,7 +5,7 @@ import { describeWorstShare, formatOutcome, formatWorstShare } from "#src/analys
 import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { analysisJson } from "#src/api/analysis-json.ts";
 import { formatSummary } from "#src/cli/analysis-summary.ts";
-import { journeyName } from "#src/core/design/names.ts";
+import { journeyLabel } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById, maxBy, sumBy } from "#src/core/util/collections.ts";
@@ -56,7 +56,7 @@ test.each([
     "journey",
   );
   expect(tiles.availability).toMatchObject({
-    subject: journeyName(design, worst.id),
+    subject: journeyLabel(design, worst.id),
     detail: `, ${formatWorstShare(worst.outcome)}`,
   });
   for (const { outcome, availability } of json.journeys) {

@@ -202,6 +202,6 @@ it("compares a product against the store's queries", () => {
   const { lists, reason } = present(valueOrNull(runToEnd(steps)));
   const byEmail = "“Find order” looks up Order by email (400\u00a0reads/s).";
   expect(lists[0]).toMatchObject({ title: "Data in Orders DB", items: expect.arrayContaining([{ text: byEmail }]) });
-  expect(lists[1]?.items[0]?.text).toMatch(/^Ad hoc queries: .* This matters here: Find order/);
+  expect(lists[1]?.items[0]?.text).toMatch(/^Ad hoc queries: .* This matters here: “Find order”/);
   expect(reason).toContain(`you lose ad hoc queries. ${byEmail}`);
 });

@@ -104,7 +104,7 @@ test.each(["Cart", "Order"])("the open %s row lists its own risk of an entry tha
 cart service -> cart postgres
 order service -> order postgres`;
   await renderEditor(sketchFrom(sketch));
-  await click("button", new RegExp(`^p99 of ${name} service`));
+  await click("button", new RegExp(`^p99 of \\w+ to ${name} service`));
   const risks = await find("region", /^Top risks/);
   await expectText(risks, new RegExp(`${name} Postgres`));
   expect(risks).not.toHaveTextContent(name === "Cart" ? "Order Postgres" : "Cart Postgres");
