@@ -22,7 +22,7 @@ import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highli
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { drawDiagram } from "#src/io/svg/render-svg.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { realisticDesigns, reviewedDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { realisticDesigns, reviewedDesigns, twoShards } from "#tests/support/realistic/realistic-designs.ts";
 
 /** Full cards, and the zooms at which a small and a large design fit a laptop's screen. */
 const zooms = [1, 0.7, 0.45] as const;
@@ -85,7 +85,7 @@ function imageDrawings(design: Design, report: AnalysisReport, journeyId: string
   });
 }
 
-describe.each([...realisticDesigns, ...reviewedDesigns])("$id", ({ open }) => {
+describe.each([...realisticDesigns, ...reviewedDesigns, twoShards])("$id", ({ open }) => {
   test.each([1, 10])("has no hidden or shrunk label at %i× load, with and without a journey", (load) => {
     const design = open();
     const analysis = required(valueOrNull(analysisWithEffects(design, catalog, [])), "an analysis");

@@ -78,7 +78,7 @@ test.each([
 test("the label names the journeys that bypass the cache", () => {
   const design = designAt(100, [{}, { settings: { calls: { j: 1 } } }]);
   const journeys = new Map(design.journeys).set("x", { id: "x", name: "Export", source: "user", ratePerSecond: 1 });
-  expect(appearanceOf({ ...design, journeys }, "miss").label).toBe("on cache miss, always for Export");
+  expect(appearanceOf({ ...design, journeys }, "miss").label).toBe("on cache miss, always for “Export”");
 });
 
 test("a connection behind a proxy that doesn't cache has no miss label", () => {

@@ -54,3 +54,9 @@ export const awsStore: DesignCase = toCase(
   "aws-store.plimsoll.json",
   readFileSync(new URL("aws-store.plimsoll.json", import.meta.url), "utf8"),
 );
+
+/** A sketch drawn by mouse, with gaps between its cards that are too narrow for a label. */
+export const twoShards: DesignCase = toCase(
+  "two-shards.plimsoll.json",
+  readFileSync(new URL("two-shards.plimsoll.json", import.meta.url), "utf8"),
+);
