@@ -59,7 +59,12 @@ export class DiagramPrinter {
     this.draw = (wanted, hasCaptions) => {
       const zoom = Math.max(minZoom, wanted);
       return getOrCreate(drawings, `${zoom} ${hasCaptions}`, () =>
-        drawDiagram(scene.design, catalog, metrics, { ...style, zoom, hasCaptions }),
+        drawDiagram(scene.design, catalog, metrics, {
+          ...style,
+          zoom,
+          hasCaptions,
+          legendScale: legendScale / (zoom * pointsPerPixel),
+        }),
       );
     };
   }

@@ -59,6 +59,15 @@ test("an image with metrics has traffic widths and their key, even without a leg
   expect(render(true)).not.toContain(palettes.light.flow);
 });
 
+test("the key's widest sample matches the widest line, even if a column enlarges the legend", () => {
+  const design = sketchFrom("users reads 1000/s -> cdn -> gateway -> api -> orders -> billing\napi -> search: 1%");
+  const options = { theme: "light", fitsColumn: true } as const;
+  const { body, legend, textScale } = drawDiagram(design, catalog, reportOf(design), options);
+  const widthIn = (svg = ""): number => Number(/stroke-width="([\d.]+)" stroke-linecap="butt"/.exec(svg)?.[1]);
+  expect(textScale).toBeGreaterThan(1);
+  expect(widthIn(legend[0]?.symbol) * textScale).toBeCloseTo(widthIn(body), 1);
+});
+
 test("the legend omits a pattern that a connection of another mode has", () => {
   const calls = (style: Partial<DesignEdge>) =>
     draw(style).legend.flatMap(({ label }) => (/call/.test(label) ? label : []));

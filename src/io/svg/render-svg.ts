@@ -16,6 +16,7 @@ import type { JourneyStep } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
+import { strokeWidthAt } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type BoxesById, expandBox } from "#src/core/design/geometry/box.ts";
 import {
@@ -90,6 +91,8 @@ export interface RenderOptions extends AppearanceOptions {
   readonly isOverview?: boolean;
   /** The scale at which the diagram will be shown. Defaults to 1. */
   readonly zoom?: number;
+  /** How much larger than the diagram the caller draws the legend. Defaults to the scale that `renderSvg` uses. */
+  readonly legendScale?: number;
   /** Replaces `zoom`: enlarges the text of a wide diagram for an 800 px column, and omits nothing. */
   readonly fitsColumn?: boolean;
   /** Set if the caller prints `smallNotes` below the diagram. Each then shows its first words at a legible size. */
@@ -285,12 +288,16 @@ export function drawDiagram(
     cards.filter(({ node }) => node.id === id).map((drawn) => ({ depth, svg: drawNode(drawn) })),
   );
 
+  const { legendScale = fitsColumn ? textScale : 1 } = options;
   const subjects = {
     level,
     cards: cards.filter(({ node }) => !isShape(node)),
     containers,
     edges,
-    widthKey: appearance.widthKey,
+    widthKey: appearance.widthKey.map(({ rate, width }) => ({
+      rate,
+      width: strokeWidthAt(width, 1 / zoom) / legendScale,
+    })),
     hasOutsideCounts: outsideCounts.length > 0,
     journeyName: journey?.name ?? null,
   };

@@ -1,4 +1,4 @@
-import { arrowScalesAt, arrowSize, headLength, headPaths } from "#src/core/design/geometry/arrow-heads.ts";
+import { arrowScalesAt, headLength, headPaths, strokeWidthAt } from "#src/core/design/geometry/arrow-heads.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
 import type { Polyline } from "#src/core/design/geometry/polyline.ts";
@@ -30,7 +30,7 @@ export function lineMarks(
 ): Mark[] {
   const { points, branch = points } = route;
   const scales = arrowScalesAt(unitsPerPixel);
-  const width = line.width + arrowSize.line * (scales.line - 1);
+  const width = strokeWidthAt(line.width, unitsPerPixel);
   const ink = palette[line.ink];
   const opacity = line.isFaded ? fadedOpacity : undefined;
   const marks: Mark[] = [];

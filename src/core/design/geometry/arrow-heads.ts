@@ -23,6 +23,10 @@ export function arrowScalesAt(unitsPerPixel: number): { readonly line: number; r
   return { line: Math.min(units, Math.sqrt(2 * units), 6), head: Math.min(Math.sqrt(units), 2.5) };
 }
 
+export function strokeWidthAt(width: number, unitsPerPixel: number): number {
+  return width + arrowSize.line * (arrowScalesAt(unitsPerPixel).line - 1);
+}
+
 /** How much longer an arrowhead gets for each unit of extra stroke. A wide head stays short, to fit between cards. */
 export const headGrowths: Readonly<Record<HeadShape, number>> = { filled: 2, wide: 0.65, open: 2 };
 
