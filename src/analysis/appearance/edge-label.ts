@@ -19,7 +19,7 @@ export interface EdgeLabel {
   readonly at: number | undefined;
   readonly scale: number;
   readonly stepScale: number;
-  /** True if the text is only the selected journey's rate. */
+  /** True if the text is only a rate, which the cards also show. */
   readonly isOptional?: boolean;
 }
 
@@ -53,7 +53,7 @@ export function edgeLabel(
     at: edge.labelAt,
     scale: labelScaleOf(edge, minScale),
     stepScale: labelScaleOf(edge, minStepScale),
-    isOptional: options.hasJourneyRate === true && label === "",
+    isOptional: options.isQuiet && label === "",
   };
 }
 

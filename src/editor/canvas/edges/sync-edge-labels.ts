@@ -155,10 +155,9 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   };
 }
 
-/** An analysis has few labels, so they keep their size. A drawing or a simulation can have one on every line. */
+/** An analysis has few labels, so they keep their size. A drawing can have text on every line. */
 function mayShrinkLabels(session: Session): boolean {
-  const isSimulating = uiStore(session).get(playbackSlice).live !== null;
-  return !shouldShowMetrics(session.getState()) || showAllNumbers.isOn() || isSimulating;
+  return !shouldShowMetrics(session.getState()) || showAllNumbers.isOn();
 }
 
 /** Translates the labels of edges that moved without changing shape. */
