@@ -40,7 +40,7 @@ test.each(detailLevels)("keeps the icon and the count inside the card and off th
   for (const name of [...names, "Recommendation service"]) {
     const content = layoutCard({ name, subtitle: "", count: "×160" }, size, options);
     const { lines, fontSize, lineHeight } = content.name;
-    for (const box of [content.tile, content.count].filter((part) => part !== null)) {
+    for (const box of [content.tile, content.count].filter((box) => box !== null)) {
       expect(containsBox({ x: 0, y: 0, ...size }, box), name).toBe(true);
       lines.forEach((line, index) => {
         const y = content.text.y + index * lineHeight;

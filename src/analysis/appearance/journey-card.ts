@@ -15,7 +15,7 @@ export interface ShownJourney {
 
 /**
  * Replaces a card's numbers with a journey's: its rate there, the time that the card adds, and that time's share of the
- * latency. Nobody waits for async work, so it has no time.
+ * latency. The caller doesn't wait for async work, so it has no time.
  * @param ids The card's components. A collapsed group has the rate of the first that the journey calls.
  */
 export function journeyCard(card: CardAppearance, journey: ShownJourney, ids: readonly string[]): CardAppearance {

@@ -6,7 +6,7 @@ import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 
-/** A card's part in the first limit, or in another set that's over its limit. */
+/** Marks a member of the first limit, or of another set that's over its limit. */
 export interface LimitMark {
   readonly isFirst: boolean;
   /** True for one member of a set. */
