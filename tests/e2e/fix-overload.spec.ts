@@ -139,7 +139,7 @@ function markWork(): void {
 
 test("the tiles stay still when the fix arrives, and fit with the top risks", async ({ page }) => {
   test.slow();
-  // These have the most overloads, and the longest risk titles.
+  // At 10×, these have many overloads and long risk titles.
   for (const path of ["reviewed/shop.line.txt", "reviewed/parcel-tracking.line.txt"]) {
     await openHome(page);
     await dropFile(page, "design.line.txt", readFileSync(new URL(`../support/realistic/${path}`, import.meta.url)));
