@@ -55,6 +55,8 @@ for (const design of designsFrom(2)) {
     test(`draws ${design.name} by touch`, async ({ page }) => {
       await openEmptyDesign(page);
       await page.getByRole("toolbar", { name: "Common components" }).getByRole("button", { name: "Client" }).tap();
+      await page.touchscreen.tap(220, 300);
+      await page.touchscreen.tap(220, 800);
       await drawWithPointer(page, design, (target) => target.tap());
       await expectCompleteDiagram(page, design);
     });

@@ -69,8 +69,9 @@ test("a share link works on a small phone", ({ page }) => checkShareLink(page, 3
 test("a share link works in landscape", ({ page }) => checkShareLink(page, 844, 390));
 
 test("a design on a phone leads with its verdict, and docks its tools", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
   await openTemplate(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.reload();
   await expectVerdict(page);
   await verdict(page).tap();
   await expect(page.getByRole("tab", { name: "Overview", selected: true })).toBeInViewport();

@@ -15,6 +15,13 @@ test.use({
 const paletteButton = (page: Page, name: string) =>
   page.getByRole("toolbar", { name: "Common components" }).getByRole("button", { name });
 
+async function addClient(page: Page): Promise<void> {
+  await paletteButton(page, "Client").tap();
+  await page.touchscreen.tap(220, 300);
+  await page.touchscreen.tap(220, 600);
+  await componentNode(page, "Client").locator("svg").first().tap();
+}
+
 async function addNext(page: Page, title: string): Promise<void> {
   await page
     .getByRole("toolbar", { name: /^Actions for/ })
@@ -29,8 +36,7 @@ test("taps and swipes add components on a tablet", async ({ page }) => {
   await openEmptyDesign(page);
 
   await test.step("the next component is placed below if the diagram already fills the tablet's width", async () => {
-    await paletteButton(page, "Client").tap();
-    await componentNode(page, "Client").locator("svg").first().tap();
+    await addClient(page);
     const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
     for (const kind of kinds) await addNext(page, kind);
     const [database, replica] = [
@@ -150,8 +156,7 @@ test("a design responds to a drag, a tap, a pinch, and a long press", async ({ p
 test("a tablet in landscape has the desktop layout", async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openEmptyDesign(page);
-  await paletteButton(page, "Client").tap();
-  await componentNode(page, "Client").locator("svg").first().tap();
+  await addClient(page);
   await expect(page.getByRole("navigation", { name: "Analysis tabs" })).toHaveCount(0);
   await expect(page.getByRole("toolbar", { name: "Actions for Client" })).not.toContainText(/Utilization|\$0/);
   await addNext(page, "Service");

@@ -5,7 +5,7 @@ import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.
 import styles from "./touch-bar.module.css";
 import { useComponentDrag } from "./use-component-drag.ts";
 
-/** The component types in the bar, each with a short label and whether it also appears on phones. */
+/** The component types in the bar, each with a short label and whether it also appears in portrait. */
 const touchKinds: readonly (readonly [kind: string, label: string, isOnPhones?: true])[] = [
   ["client", "Client", true],
   ["load-balancer", "Balancer"],
@@ -18,7 +18,7 @@ const touchKinds: readonly (readonly [kind: string, label: string, isOnPhones?: 
 ];
 
 /**
- * The bottom toolbar for touch screens, with the most common component types. A tap adds one after the selected
+ * The bottom toolbar for phones, with the most common component types. A tap adds one after the selected
  * component.
  */
 export function TouchBar() {
@@ -55,7 +55,7 @@ export function TouchBar() {
 interface TouchComponentButtonProps {
   readonly kind: string;
   readonly label: string;
-  /** If true, the button is hidden on phones. */
+  /** If true, the button is hidden in portrait. */
   readonly isWideOnly: boolean;
   readonly onTap: () => void;
 }
