@@ -141,10 +141,11 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
     const failed = /Overall, (all|[<> \d.]+%)(?: of)? requests\sfail/.exec(cli.replace(/\s+/g, " "))?.[1] ?? "0%";
     expect.soft(availability[1], "failed requests").toBe(failed.replace("all", "100%"));
   } else expect.soft(availability[1], "availability in Risks").toBe(inRisks);
-  for (const [name, , , predicted = "", , available] of tableIn(
-    markdown,
-    /^\| Journey \| Traffic \| Latency SLO/m,
-  ).slice(1)) {
+  const [columns = [], ...reported] = tableIn(markdown, /^\| Journey \| Traffic \|/m);
+  const hasSlos = columns.includes("Latency SLO");
+  for (const [name, , ...cells] of reported) {
+    const predicted = hasSlos ? (cells[1] ?? "") : `p99 ${cells[0]}`;
+    const available = cells[hasSlos ? 3 : 1];
     if (cellOf(journeys, name, "p99") === undefined) continue;
     expect.soft(shorten(available), `availability of ${name}`).toBe(shorten(cellOf(journeys, name, "Availability")));
     if (/^p99 \d/.test(predicted)) expect.soft(predicted, `p99 of ${name}`).toContain(cellOf(journeys, name, "p99"));

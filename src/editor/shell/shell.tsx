@@ -36,6 +36,7 @@ import { SessionBanners } from "./session-banners.tsx";
 import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
 import { ShellDialogs } from "./shell-dialogs.tsx";
+import summaryStyles from "./summary.module.css";
 import textStyles from "./text-pane-frame.module.css";
 import { TextPaneFrame } from "./text-pane-frame.tsx";
 import { TopBar } from "./top-bar.tsx";
@@ -114,7 +115,7 @@ export function Shell(props: ShellProps) {
       {isTouchScreen && isPaneOverlay ? props.verdict : null}
       <div className={classNames(styles["body"], textStyles["body"])}>
         {props.summary == null ? null : (
-          <section className={styles["summary"]} aria-label="Summary">
+          <section className={summaryStyles["summary"]} aria-label="Summary">
             {props.summary}
           </section>
         )}

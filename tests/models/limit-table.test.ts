@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { formatMaxThroughput } from "#src/analysis/metrics/headline-metrics.ts";
 import { journeyLimitOf, limitRows } from "#src/analysis/metrics/limit-rows.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
+import { limitTable } from "#src/io/report/tables/limit-table.ts";
+import { writeText } from "#src/io/report/write-text.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { writeText } from "../write-text.ts";
-import { limitTable } from "./limit-table.ts";
 
 const solve = (text: string, load = 1) => solveWithoutRisks(sketchFrom(text), { load }, { pathsOf: [], isBrief: true });
 
@@ -37,7 +37,7 @@ test("starts with today's limit if today's instances are overloaded", () => {
 test.each([
   "users 100/s p99 < 400ms -> api x1 400/s each",
   "users 100/s p99 < 500ms -> web -> api x1 400/s each",
-  "users 1000/s -> api -> postgres",
+  "users 1000/s 10% writes -> api -> postgres",
   "users 100/s -> api",
 ])("has one first limit, at max throughput, in %s", (text) => {
   const state = solve(text);
