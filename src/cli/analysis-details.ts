@@ -2,8 +2,13 @@ import type { LeadFix } from "#src/analysis/advice/lead-fix.ts";
 import { analyzeGuesses, formatGuesses } from "#src/analysis/assumptions/report-guesses.ts";
 import { comparisonTable } from "#src/analysis/calibration/format-comparison.ts";
 import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
-import { costHeadline, formatBudgetStatus } from "#src/analysis/metrics/cost-text.ts";
-import { costLineTitle, costOwnerName, formatCostLine } from "#src/analysis/metrics/definitions/cost-metrics.ts";
+import {
+  costHeadline,
+  formatBudgetStatus,
+  formatPriceLists,
+  priceExceptionsOf,
+} from "#src/analysis/metrics/cost-text.ts";
+import { costLineTitle, costOwnerName, formatCostEquation } from "#src/analysis/metrics/definitions/cost-metrics.ts";
 import { formatInstancesNeeded, nodeMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
 import { describeReplicatedArrivals } from "#src/analysis/metrics/replicated-arrivals.ts";
 import { answerCaveats } from "#src/analysis/metrics/text/answer-caveats.ts";
@@ -56,10 +61,15 @@ function formatUncertaintyLines(state: SolvedState, shown: AnalysisReport, likel
 
 /** Lists the costs as arithmetic, highest first. */
 function formatBill({ design }: SolvedState, report: AnalysisReport): readonly string[] {
-  return report.cost.lines
+  const priceException = priceExceptionsOf(report.cost);
+  const items = report.cost.lines
     .filter(({ monthlyCost }) => monthlyCost)
     .toSorted(descending(({ monthlyCost }) => monthlyCost ?? 0))
-    .map((line) => `  ${costOwnerName(design, line)}, ${inSentence(costLineTitle(line))}: ${formatCostLine(line)}`);
+    .map((line) => {
+      const equation = formatCostEquation(line, priceException([line]));
+      return `  ${costOwnerName(design, line)}, ${inSentence(costLineTitle(line))}: ${equation}`;
+    });
+  return items.length === 0 ? [] : [...items, `${formatPriceLists(report.cost)}.`];
 }
 
 const journeyMetricIds = ["offeredPerSecond", "completedPerSecond", "p50", "p95", "p99", "availability"] as const;

@@ -155,11 +155,16 @@ export function costLineTitle({ resource, label }: Pick<CostLine, "resource" | "
 
 /** Formats a line as arithmetic: "2 × db.r6g.xlarge × $0.45/h × 730 h = $657 (AWS price, estimated)". */
 export function formatCostLine(line: CostLine): string {
+  return formatCostEquation(line, formatPriceStatus([line]));
+}
+
+/** Like `formatCostLine`, with another note about the price, or none if it's empty. */
+export function formatCostEquation(line: CostLine, priceNote: string): string {
   const { resource, monthlyCost } = line;
   const product = formatCostProduct(line);
   if (resource === null || monthlyCost === null) return product;
   const equation = `${product} = ${formatMoney(monthlyCost)}`;
-  return monthlyCost === 0 ? equation : `${equation} (${formatPriceStatus([line])})`;
+  return monthlyCost === 0 || priceNote === "" ? equation : `${equation} (${priceNote})`;
 }
 
 /** Says whose prices a list has, as in "AWS prices" and "big-cloud prices". */
