@@ -152,6 +152,6 @@ it("names every journey of a dual write or an outage", () => {
   const text = JSON.stringify(
     fullReportOf(applyTextSyntax([...blocks, "journey View: reads 600/s { app -> web x4 }"].join("\n")).design),
   );
-  expect(text.match(/writes to both for [^.]*/)?.[0]).toMatch(/Cancel and Book \(50\swrites/);
+  expect(text.match(/writes to both for [^.]*/)?.[0]).toMatch(/“Cancel” and “Book” \(50\swrites/);
   expect(text.match(/(?<=MySQL outage )takes down [^"]*/i)?.[0]).toBe("takes down “Book” and “Cancel”");
 });

@@ -275,7 +275,7 @@ test("only the full report shows the diagram at max throughput and after the wor
       .slice(-2)
       .map(({ alt }) => alt),
   ).toEqual([
-    "At max throughput. Limited by the latency SLO of Follow a link.",
+    "At max throughput. Limited by the latency SLO of “Follow a link”.",
     "Failure of Link cache. Overloaded: 4 × Links.",
   ]);
 });
