@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyLabel, journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
+import { journeyLabel, journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
@@ -221,6 +221,7 @@ function failureTile(design: Design, report: HeadlineReport): MetricTile | null 
   const total = designOutcome(report.journeys);
   if (worst === null || total === null) return null;
   const value = formatShare(sharesOf(total).failed);
+  const timeout = report.verdict.overloadTimeout;
   const isUniform = formatWorstShare(total) === formatWorstShare(worst.outcome);
   return {
     label: "Failed requests",
@@ -230,6 +231,8 @@ function failureTile(design: Design, report: HeadlineReport): MetricTile | null 
     subject: journeyLabel(design, worst.id),
     detail: `, ${formatWorstShare(worst.outcome)}`,
     ...(isUniform && { caption: describeRest(total) }),
+    // Timeouts explain why more requests fail than exceed the capacity.
+    ...(timeout && { caption: `Calls to ${nodeName(design, timeout.callee)} time out` }),
     description: `With all components up, ${describeOutcome(total)}.`,
     metric: { of: "design", figure: "failedFraction" },
   };

@@ -8,7 +8,7 @@ import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 export const movesPerGesture = 90;
 
 /** Appears once the design is analyzed. A baseline without a lead sentence has only the tile's text. */
-export const metricsText = /^Handles| overloaded\.$|× the peak load/;
+export const metricsText = /^Handles| overloaded\.$| requests fail\.$|^The backlog grows|× the peak load/;
 
 interface Gesture {
   readonly name: string;

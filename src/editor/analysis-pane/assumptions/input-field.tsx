@@ -19,7 +19,7 @@ import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-fi
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { InlineField } from "../inline-field.tsx";
 import { PaneLink } from "../pane-text.tsx";
-import type { InputRow } from "./use-likely-ranges.ts";
+import type { InputRow } from "../use-likely-ranges.ts";
 
 interface InputProps {
   readonly input: InputRow;

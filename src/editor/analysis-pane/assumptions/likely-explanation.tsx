@@ -6,7 +6,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { useDesign, useHeadline, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../explanation-panel.module.css";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { useLikelyRanges } from "./use-likely-ranges.ts";
+import { useLikelyRanges } from "../use-likely-ranges.ts";
 
 /** Gives the status and the likely range of a metric that a tile can show. */
 export function LikelyExplanation({ metric }: { readonly metric: MetricReference }): ReactElement | null {

@@ -12,10 +12,10 @@ import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
+import type { InputRow } from "../use-likely-ranges.ts";
 import styles from "./assumptions.module.css";
 import { CalibrateLink, InputField } from "./input-field.tsx";
 import type { Assumptions } from "./use-assumptions.ts";
-import type { InputRow } from "./use-likely-ranges.ts";
 import { useRowsWhileEditing } from "./use-rows-while-editing.ts";
 
 /** Lists the inputs that widen the likely ranges most. */

@@ -14,8 +14,8 @@ import { unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { type RankedInputs, useRankedInputs } from "../use-likely-ranges.ts";
 import { isMissingTraffic, trafficWarningsOf } from "./traffic-notices.tsx";
-import { type RankedInputs, useRankedInputs } from "./use-likely-ranges.ts";
 
 export interface Assumptions extends RankedInputs {
   /** The design as of the last edit that affects the analysis. Positions can be outdated. */

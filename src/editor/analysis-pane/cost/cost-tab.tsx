@@ -15,12 +15,12 @@ import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-fi
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { list } from "#src/io/report/document.ts";
 import { componentCostTable, journeyCostTable, resourceCostTable } from "#src/io/report/tables/cost-tables.ts";
-import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { InlineField } from "../inline-field.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import { Tile, TileGrid } from "../tile.tsx";
 import { useComparedCost } from "../use-compared-cost.ts";
+import { useLikelyRanges } from "../use-likely-ranges.ts";
 import styles from "./cost.module.css";
 import { PriceForm } from "./price-form.tsx";
 

@@ -12,9 +12,9 @@ import { showSlowestSteps } from "#src/editor/shared/journeys/step-mode.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useHeadline, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import { Tile, TileGrid } from "../tile.tsx";
 import { useComparedCost } from "../use-compared-cost.ts";
+import { useLikelyRanges } from "../use-likely-ranges.ts";
 import { describeMissingReport } from "./answer.tsx";
 
 /** Max throughput, p99 latency, availability, and cost. Each tile opens its formula or its section. */

@@ -14,10 +14,10 @@ import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import type { LineChartSpec } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
-import { useLikelyRanges } from "../assumptions/use-likely-ranges.ts";
 import type { JourneyViewProps } from "../journey-choice.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
+import { useLikelyRanges } from "../use-likely-ranges.ts";
 import styles from "./performance.module.css";
 
 const views = labeledOptions({ latency: "Latency", throughput: "Throughput" });

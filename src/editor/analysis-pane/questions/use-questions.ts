@@ -4,7 +4,7 @@ import { currentResult } from "#src/editor/session/background-analyses.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
-import { useRankedInputs } from "../assumptions/use-likely-ranges.ts";
+import { useRankedInputs } from "../use-likely-ranges.ts";
 import { type Progress, progressOf, type Round } from "./question-round.ts";
 
 interface Questions extends Progress {
