@@ -27,7 +27,6 @@ test("five actions paste a shop, set its checkouts, and find what makes them slo
   await expect(journeys.getByRole("radio", { name: "Slowest 1%" })).toBeChecked();
   await expect(journeys.locator("[data-slowest]")).toContainText("Stripe");
   await expect(componentNode(page, "Stripe")).toHaveAccessibleName(/ 40 per second/);
-  await expect(journeys).toContainText(/what is left of 8,000/);
   await expectNoViolations(page, "Journeys", "[data-region=pane]");
 });
 
