@@ -48,7 +48,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
     // The latency SLO is missed just before saturation.
     await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*1\.8× this load/);
     const bars = await openSection(page, "Limits");
-    await expect(bars.getByRole("row").nth(1)).toContainText(/^Latency SLO.*Follow a link.*First limit.*70,000\sreq/u);
+    await expect(bars.getByRole("row").nth(1)).toContainText(/^Redirect API: latency SLO.*First limit.*70,000\sreq/u);
     await expect(bars.getByRole("row").nth(2)).toContainText(/^Redirect API.*70,000\sreq\/s/u);
 
     await openSection(page, "Utilization by component");
@@ -74,7 +74,7 @@ test("adding instances raises capacity and can be undone", async ({ page }) => {
     await openTab(page, "Overview");
     await loadSlider(page).press("PageUp");
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
-    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*Overloaded at [\d.]+×/);
+    await expect(metricTile(page, "Max throughput")).toContainText(/70,000 req\/s.*\d+% of this load/);
     await expect(metricTile(page, "p99 latency")).toContainText("Overloaded");
     await expect(answer(page)).toContainText(/requests fail\..*Redirect API/);
     await expect(metricTile(page, "Failed requests")).toContainText(/[1-9][\d.]*%/);
@@ -118,8 +118,8 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   await openTemplate(page);
 
   await test.step("a bottleneck selects its component, and the inspector replaces the tabs", async () => {
-    await (await openSection(page, "Limits")).getByText("Edge gateway", { exact: true }).click();
-    await expect(componentNode(page, "Edge gateway")).toHaveClass(/selected/);
+    await (await openSection(page, "Limits")).getByText("Click counter", { exact: true }).click();
+    await expect(componentNode(page, "Click counter")).toHaveClass(/selected/);
     await expect(inspectorPane(page)).toBeVisible();
     await expect(analysisTab(page, "Performance")).toBeHidden();
     await page.keyboard.press("Escape");

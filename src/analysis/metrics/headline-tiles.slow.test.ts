@@ -49,9 +49,9 @@ describe("max throughput", () => {
   test.each([
     [145, 1, "145 req/s | info | 1.45× this load"],
     [105, 1, "105 req/s | near | 1.05× this load"],
-    [80, 1, "80 req/s | missed | Overloaded at peak"],
+    [80, 1, "80 req/s | missed | 80% of this load"],
     [400, 2, "400 req/s | info | 2× this load"],
-    [400, 5, "400 req/s | missed | Overloaded at 5×"],
+    [400, 5, "400 req/s | missed | 80% of this load"],
     [2500, 1, "2,500 req/s | info | 25× this load"],
   ])("is the capacity of %d req/s, compared with %d× of a 100 req/s peak", (capacity, load, expected) => {
     expect(tileOf("throughput", withRate(capacity, 100), load)).toBe(expected);

@@ -47,7 +47,7 @@ import {
   sortWorstFirst,
 } from "./text/format-verdict.ts";
 import { describeOutcome, formatOutcome, formatShare, formatWorstShare } from "./text/outcome-text.ts";
-import { headlineJourneys, lacksLatency, mostFailingRow, selectedOrWorstRow } from "./worst-journey.ts";
+import { lacksLatency, latencyRows, mostFailingRow, selectedOrWorstRow } from "./worst-journey.ts";
 
 const labels = {
   throughput: "Max throughput",
@@ -131,11 +131,8 @@ function throughputTile(design: Design, report: HeadlineReport): MetricTile {
   const { coverage, failing, overloaded, unread } = report.verdict;
   const ratio = maxLoad / load;
   const detail = formatLoadShare(report, maxLoad);
-  if (overloaded && failing === undefined) {
-    const caption = ratio < 1 ? { caption: detail } : {};
-    return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}`, ...caption };
-  }
   if (ratio < 1) return { ...tile, status: passesAsRead(report.verdict) ? "near" : "missed", detail };
+  if (overloaded && failing === undefined) return { ...tile, status: "missed", detail: `Overloaded at ${atLoad}` };
   if (failing !== undefined) return { ...tile, status: "missed", detail: `Requests fail at ${atLoad}` };
   if (unread) return { ...tile, status: "near", detail: "Incomplete input" };
   if (coverage.isPartial) return { ...tile, status: "near", detail: capitalize(formatCoverage(coverage)) };
@@ -153,7 +150,7 @@ function formatLoadShare(report: HeadlineReport, limit: number): string {
 
 /** Names the journeys that an overload leaves without a latency. */
 function formatOverloadedJourneys(design: Design, report: HeadlineReport, shown: JourneyHeadline): string {
-  const all = headlineJourneys(report, "latency");
+  const all = latencyRows(report);
   const [first, second, ...others] = all.filter((journey) => lacksLatency(report.verdict, journey));
   if (first === undefined || second === undefined) return journeyLabel(design, shown.id);
   if (others.length > 0) return others.length + 2 === all.length ? "All journeys" : `${others.length + 2} journeys`;
@@ -271,8 +268,7 @@ function availabilityTile(design: Design, { verdict }: HeadlineReport, journey: 
   const description = `${journeyWithVerb(design, id, "has", "have")} no availability SLO.`;
   // Show whichever cause of failed requests is larger.
   if (outcome !== null && sharesOf(outcome).failed > 1 - availability) {
-    const caption = `Another ${formatOutcome(outcome)}`;
-    return { ...tile, status: "info", ...named(caption), caption, description };
+    return { ...tile, status: "info", ...named(`Another ${formatOutcome(outcome)}`), description };
   }
   const downtime = formatDowntime(journey);
   const text = availability === 1 ? named("No downtime") : named(`Down ${downtime}/year`, `down ${downtime}/yr`);

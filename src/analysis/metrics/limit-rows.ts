@@ -38,7 +38,7 @@ export interface LimitRow extends Pick<LoadLimit, "cause" | "journey"> {
   readonly today: LimitLoad | null;
   /** With auto-sizing. Null if that makes no difference, and "scales" if it keeps raising the limit. */
   readonly scaled: LimitLoad | "scales" | null;
-  /** The name of the component whose queueing blocks this one, or breaks this SLO. */
+  /** The name of the component whose queueing blocks this one. */
   readonly waitsFor: string | null;
   /** Null unless the cause is saturation. */
   readonly usage: LimitUsage | null;
@@ -116,15 +116,18 @@ function earlyRows(design: Design, report: HeadlineReport, first: FirstLimit | n
       isEarly(loadLimit) && isSameCause(limit, loadLimit) ? loadOf(loadLimit) : null;
     const isFirst = limit === deciding && first?.cause === limit.cause;
     const id = isFirst ? first.node : limit.node;
+    const cause = formatLimitCause(design, report, limit, "");
+    // The canvas and the answer name the component whose queueing breaks an SLO.
+    const slow = id !== null && limit.cause === "latency" ? limitSubject(design, report, id) : null;
     return {
       id: id ?? "",
       members: id === null ? [] : equallyLoaded(design, report, id),
-      name: capitalize(formatLimitCause(design, report, limit, "")),
+      name: slow === null ? capitalize(cause) : `${slow.capitalized}: ${cause}`,
       cause: limit.cause,
       journey: limit.journey,
       isFirst,
       ...compareLoads(report, loadIn, isFirst),
-      waitsFor: id !== null && limit.cause === "latency" ? limitSubject(design, report, id).name : null,
+      waitsFor: null,
       usage: null,
       rank: limit === deciding ? limit.load : Number.POSITIVE_INFINITY,
     };

@@ -4,7 +4,7 @@ import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findRow, rowsOf } from "#src/core/results/journey-rows.ts";
 import type { SloResult, Verdict } from "#src/core/results/verdict-report.ts";
-import { findById, indexById, maxBy } from "#src/core/util/collections.ts";
+import { findById, idsOf, indexById, maxBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
@@ -108,7 +108,15 @@ export function mostFailingRow<Journey extends JourneyWithRows<Journey>>(
   const { verdict } = report;
   const rows = headlineJourneys(byRow(report, "availability"), "availability");
   const failing = rows.filter((row) => isFailing(verdict, row));
-  return mostFailing(verdict, failing, "availability") ?? null;
+  // An overload can fail too few requests of any one row to single it out.
+  const failingIds = idsOf(report.journeys.filter((journey) => isFailing(verdict, journey)));
+  const affected = rows.filter(({ id }) => failingIds.includes(journeyIdOf(id)));
+  return mostFailing(verdict, failing.length > 0 ? failing : affected, "availability") ?? null;
+}
+
+/** Returns the rows of the journey table that can stand for the design's latency. */
+export function latencyRows(report: HeadlineReport): readonly JourneyHeadline[] {
+  return headlineJourneys(byRow<JourneyHeadline>(report, "latency"), "latency");
 }
 
 function byRow<Journey extends JourneyWithRows<Journey>>(

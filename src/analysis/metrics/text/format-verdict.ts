@@ -38,6 +38,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit, hasDefaultLimit } from "../assumed-limits.ts";
+import type { ComponentLimit } from "../component-limit.ts";
 import { limitSubject } from "../equal-components.ts";
 import {
   failsBelowLimit,
@@ -50,7 +51,6 @@ import {
   peakRateOf,
   unlimitedUpTo,
 } from "../headline-metrics.ts";
-import type { LimitRow } from "../limit-row.ts";
 import { describeOutcome, formatOutcome, formatShare } from "./outcome-text.ts";
 import { saturatingResource } from "./resource-text.ts";
 
@@ -186,7 +186,7 @@ export function describePartialCoverage(design: Design, { coverage }: Verdict): 
 const limitNames = { quota: "quota", estimate: "estimated limit", configured: "rate limit" } as const;
 
 /** Returns the words that precede a rate limit: "its quota is", or "its quota of 32,000 records/s allows". */
-export function introduceRateLimit({ limitBasis = "quota", resources = [] }: LimitRow["limits"]): string {
+export function introduceRateLimit({ limitBasis = "quota", resources = [] }: ComponentLimit["limits"]): string {
   const quota = maxBy(resources, ({ utilization }) => utilization);
   const hasOwnUnit = quota?.resource === "quota" && quota.unit !== "req/s";
   return `its ${limitNames[limitBasis]} ${hasOwnUnit ? `of ${formatNumber(quota.available)} ${quota.unit} allows` : "is"}`;

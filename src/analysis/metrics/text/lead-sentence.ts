@@ -9,11 +9,11 @@ import { passesAsRead } from "#src/core/results/verdict-report.ts";
 import { findById, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { hasDefaultLimit } from "../assumed-limits.ts";
+import { type ComponentLimit, componentLimit } from "../component-limit.ts";
 import { limitSubject, startSentence } from "../equal-components.ts";
 import { type FirstLimit, firstLimitOf, formatLimitMultiple } from "../first-limit.ts";
 import { isLimitPending, limitsOf, peakRateOf } from "../headline-metrics.ts";
-import { type LimitRow, limitRow } from "../limit-row.ts";
-import { isFailing } from "../worst-journey.ts";
+import { mostFailingRow } from "../worst-journey.ts";
 import { describeUnread } from "./describe-unread.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
@@ -104,7 +104,7 @@ function answerOf(design: Design, report: HeadlineReport): LeadSentence {
   }
   const throttled = mostThrottledOf(report);
   if (throttled === undefined) return healthyAnswer(design, report);
-  const row = limitRow(design, report, throttled.id);
+  const row = componentLimit(design, report, throttled.id);
   const title = `${startSentence(row.subject, "rejects", "reject")} requests.`;
   return { tone: "near", title, ...describeLoad(design, row), node: ownerId(throttled.id) };
 }
@@ -147,13 +147,13 @@ function overloadAnswer(design: Design, report: HeadlineReport, worst: Overload)
  * Returns a row for each set. The one that fails the most requests leads, because it explains the title. The first
  * limit is next, so that it's always in view. That one can also be a rate limit that rejects calls.
  */
-function overloadedRows(design: Design, report: HeadlineReport): readonly LimitRow[] {
+function overloadedRows(design: Design, report: HeadlineReport): readonly ComponentLimit[] {
   const ids = (report.verdict.overloads ?? []).map(({ node }) => node);
   const first = findById(report.nodes, firstLimitOf(design, report)?.node);
   if (first !== undefined && (isThrottled(first) || ids.includes(first.id))) ids.splice(1, 0, first.id);
-  const rows: LimitRow[] = [];
+  const rows: ComponentLimit[] = [];
   for (const id of ids)
-    if (!rows.some(({ members }) => members.includes(ownerId(id)))) rows.push(limitRow(design, report, id));
+    if (!rows.some(({ members }) => members.includes(ownerId(id)))) rows.push(componentLimit(design, report, id));
   return rows;
 }
 
@@ -161,7 +161,7 @@ function overloadedRows(design: Design, report: HeadlineReport): readonly LimitR
 function overloadTitle(design: Design, report: HeadlineReport): string {
   const { verdict, journeys } = report;
   const outcome = designOutcome(journeys);
-  const hasFailures = journeys.some((journey) => isFailing(verdict, journey));
+  const hasFailures = mostFailingRow(report) !== null;
   if (hasFailures && outcome !== null) return `${capitalize(describeWorstShare(outcome))}.`;
   if (meetsSlosAboveDefaultQuota(design, report))
     return `Meets ${verdict.slos.length === 1 ? "its SLO" : "its SLOs"}, but exceeds a default quota.`;
@@ -193,7 +193,7 @@ function healthyAnswer(design: Design, report: HeadlineReport): LeadSentence {
     const detail = isLimitPending(report) ? "Finding the first limit." : "No component limits its throughput.";
     return { tone, title, detail, node: null };
   }
-  const row = limitRow(design, report, limit.node, scaledLoadOf(report, limit));
+  const row = componentLimit(design, report, limit.node, scaledLoadOf(report, limit));
   const load = describeLoad(design, row);
   const atMost = limitsOf(report).loadLimit?.isUpperBound ? "no more than " : "";
   const multiple = `${atMost}${formatLimitMultiple(report, limit)} this load${describeCause(design, limit)}`;

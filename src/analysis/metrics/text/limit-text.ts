@@ -1,14 +1,14 @@
 import type { Subject } from "#src/core/component-api/rules/rule-facts.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatRate } from "#src/core/util/format.ts";
+import type { ComponentLimit } from "../component-limit.ts";
 import { startSentence } from "../equal-components.ts";
-import type { LimitRow } from "../limit-row.ts";
 import { introduceRateLimit } from "./format-verdict.ts";
 import { formatLimitingResource } from "./utilization-text.ts";
 
 /** A capacity as the answer shows it, for one member or for a whole set. */
 export interface ShownCapacity {
-  readonly row: LimitRow;
+  readonly row: ComponentLimit;
   readonly perSecond: number;
   readonly text: string;
 }
@@ -28,21 +28,21 @@ interface LoadSentence {
   readonly capacity?: ShownCapacity;
 }
 
-export function overloadRow(row: LimitRow): OverloadRow {
+export function overloadRow(row: ComponentLimit): OverloadRow {
   const { members, subject, demandPerSecond } = row;
   const capacity = isWithinCapacity(row) ? null : showCapacity(row, members.length);
   return { members, subject, demand: formatRate(members.length * demandPerSecond), capacity };
 }
 
 /** Example: "Each gets 1,000/s and handles", and then 5,600. */
-export function describeLoad(design: Design, row: LimitRow, subject = pronounOf(row)): LoadSentence {
+export function describeLoad(design: Design, row: ComponentLimit, subject = pronounOf(row)): LoadSentence {
   const gets = `${subject} gets ${formatRate(row.demandPerSecond)}`;
   const capacity = showCapacity(row, 1);
   return capacity === null ? { detail: `${gets}.` } : { detail: gets + introduceCapacity(design, row), capacity };
 }
 
 /** Names an overloaded component, with the cause if its numbers alone would suggest that it keeps up. */
-export function describeOverload(design: Design, row: LimitRow): LoadSentence {
+export function describeOverload(design: Design, row: ComponentLimit): LoadSentence {
   const start = `${startSentence(row.subject, "is", "are")} overloaded`;
   const subject = `${start}: ${pronounOf(row).toLowerCase()}`;
   if (!isWithinCapacity(row)) return describeLoad(design, row, subject);
@@ -65,23 +65,23 @@ export function formatOverloadRow({ subject, demand, capacity }: OverloadRow): s
   return `${subject.name}, ${demand}${capacity === null ? "" : ` against a capacity of ${formatCapacity(capacity)}`}`;
 }
 
-function pronounOf({ members }: LimitRow): string {
+function pronounOf({ members }: ComponentLimit): string {
   return members.length === 1 ? "It" : "Each";
 }
 
 /** Allows for a load within rounding error of the capacity. */
-function isWithinCapacity({ demandPerSecond, capacityPerSecond }: LimitRow): boolean {
+function isWithinCapacity({ demandPerSecond, capacityPerSecond }: ComponentLimit): boolean {
   return capacityPerSecond === null || demandPerSecond < 0.999 * capacityPerSecond;
 }
 
-function introduceCapacity(design: Design, { limits, connection, isScaled }: LimitRow): string {
+function introduceCapacity(design: Design, { limits, connection, isScaled }: ComponentLimit): string {
   if (isScaled) return " and can scale to";
   if (connection !== undefined) return ` and runs out of ${formatLimitingResource(design, connection)} at`;
   return limits.limitBasis === undefined ? " and handles" : `, and ${introduceRateLimit(limits)}`;
 }
 
 /** The capacity has the digits of the demand, so that their ratio is the utilization. It doesn't repeat "/s". */
-function showCapacity(row: LimitRow, count: number): ShownCapacity | null {
+function showCapacity(row: ComponentLimit, count: number): ShownCapacity | null {
   if (row.capacityPerSecond === null) return null;
   const perSecond = count * row.capacityPerSecond;
   const isPerSecond = Math.min(row.demandPerSecond, row.capacityPerSecond) >= 1;

@@ -31,7 +31,6 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import styles from "../canvas-bars.module.css";
-import { useCanvas } from "../canvas-context.ts";
 
 const views = labeledOptions({ diagram: "Diagram", sequence: "Sequence" });
 
@@ -61,7 +60,6 @@ export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyI
         onChange={(view) => (view === "sequence" ? showSequence(session, journeyId) : showDiagram(session))}
       />
       {isSequenceOpen ? null : <ActionLabel id="trace-path" />}
-      {isSequenceOpen ? null : <RateHint />}
       {path === null ? null : (
         <p className={styles["total"]}>
           <Total journeyId={journeyId} path={path} />
@@ -115,14 +113,6 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
       {isTail ? "in the slowest 1%" : "mean latency"}
     </>
   );
-}
-
-function RateHint() {
-  const hasRates = useCanvas(
-    ({ journeyRates, detail }) => detail === "full" && [...journeyRates.values()].some(({ isLabeled }) => isLabeled),
-  );
-  if (useIsReadOnly() || !hasRates) return null;
-  return <p className={styles["hint"]}>Click a rate to change it</p>;
 }
 
 function JourneyMenu({ selectedId }: { readonly selectedId: string }) {

@@ -11,7 +11,7 @@ import { type CapacityGuess, capacityGuess } from "./capacity-guess.ts";
 import { equallyLoaded, isNearlyEqual, subjectOfAll } from "./equal-components.ts";
 
 /** What a component or a set gets, and what it handles. The demand is the rate on its cards. */
-export interface LimitRow {
+export interface ComponentLimit {
   /** The IDs of its cards. */
   readonly members: readonly string[];
   readonly subject: Subject;
@@ -33,7 +33,12 @@ export interface LimitRow {
  * @param id a row of the report, which can be a database's replicas
  * @param scaledLoad the multiple of peak load at which it saturates with auto-sizing, to state that capacity
  */
-export function limitRow(design: Design, report: HeadlineReport, id: string, scaledLoad?: number): LimitRow {
+export function componentLimit(
+  design: Design,
+  report: HeadlineReport,
+  id: string,
+  scaledLoad?: number,
+): ComponentLimit {
   const row = required(findById(report.nodes, id), "component");
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(id)), "component");
   const { demandPerSecond, demandUtilization } = card;
