@@ -10,7 +10,7 @@ import { hasAssumedLimit } from "./assumed-limits.ts";
 import { type CapacityGuess, capacityGuess } from "./capacity-guess.ts";
 import { equallyLoaded, isNearlyEqual, subjectOfAll } from "./equal-components.ts";
 
-/** What a component or a set gets, and what it handles. The demand is the rate on its cards. */
+/** The demand and capacity of a component or a set. The demand is the rate on its cards. */
 export interface ComponentLimit {
   /** The IDs of its cards. */
   readonly members: readonly string[];

@@ -52,7 +52,7 @@ export interface LeadSentence {
   readonly node: string | null;
 }
 
-/** More rows than this push the metrics down, so a view shows the rest on request. */
+/** More rows than this push the metrics down, so a view collapses the others. */
 export const leadRowCount = 3;
 
 export function leadSentence(design: Design, report: HeadlineReport): LeadSentence {
