@@ -73,7 +73,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   const transparent = await inspectPng(page, (await download("Download PNG")).bytes.toString("base64"));
   expect(transparent.corner[3]).toBe(0);
   expect((await download("Download SVG")).bytes.toString()).toMatch(
-    new RegExp(`>${title}</text>.*>Replication</text>.*latency of each step`, "s"),
+    new RegExp(`>${title}</text>.*>Replication</text>.*latency at each step`, "s"),
   );
   await page.keyboard.press("Escape");
 

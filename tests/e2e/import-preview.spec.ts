@@ -64,7 +64,7 @@ test.describe("on a first visit", () => {
     await page.keyboard.type("1000");
     await expect(preview(page)).toContainText("Traffic reaches 8 of 8 components");
     await preview(page).getByRole("button", { name: "Import 9 components" }).click();
-    await expect(answer(page)).toContainText(/Stripe gets 100\sreq\/s, and its quota is 100/);
+    await expect(answer(page)).toContainText("Stripe rejects requests. It gets 100/s, and its quota is 100.");
     const assumptions = await openTab(page, "Assumptions");
     await expect(assumptions).toContainText("The flow is guessed");
     await assumptions.getByRole("button", { name: "Confirm the flow as shown" }).click();

@@ -55,9 +55,10 @@ export async function expectOverview(page: Page, bottleneck: string): Promise<vo
 
 /** Expects 500 writes/s, which bypass the cache, and their SLO of 300 ms. */
 export async function expectWritesAndSlo(page: Page): Promise<void> {
-  await expect(componentNode(page, "API")).toHaveAccessibleName(/40,500 per second/);
-  // 20% of the reads miss the cache.
-  await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/8,500 per second/);
+  await expect(answer(page)).toContainText(/Handles 40,500\sreq\/s/u);
+  // The new journey is selected, so the cards show its rate.
+  await expect(componentNode(page, "API")).toHaveAccessibleName(/ 500 per second/);
+  await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/ 500 per second/);
   await expect(journeyField(page, "p99 SLO of New journey")).toHaveValue("300");
   await expect(metricTile(page, "p99 latency")).toContainText(/New journey.*SLO (300\sms|likely met|at risk)/u);
 }
