@@ -92,7 +92,7 @@ test("a remote candidate sees the early drawing, and gets the rates after Scope"
   await expect.poll(() => dumpStorage(candidate)).toContain("ratePerSecond");
   await quickAdd(candidate, "Load balancer -> api -> postgres");
   await finishInterview(candidate);
-  expect(await copyForAiReview(page)).toContain('"Drivers find spots" requests succeed | Met');
+  expect(await copyForAiReview(page)).toContain("“Drivers find spots” requests succeed | Met");
   await showView(page, "Summary");
   await region(page, "Results").getByRole("radio", { name: "Senior" }).press("Space");
   const results = region(candidate, "Results");

@@ -118,11 +118,13 @@ test("a short simulation refines the latency after the load settles", async ({ p
   const tile = metricTile(page, "p99 latency");
   await expect(tile).toContainText(/ms ±[\d.]+%/u, { timeout: 60_000 });
   await waitForRanges(page);
-  const [refinedText, refinedBox] = [await tile.innerText(), await boxOf(tile)];
+  const refinedText = await tile.innerText();
+  const { x, width, height } = await boxOf(tile);
 
   await loadSlider(page).press("ArrowLeft");
   await expect(tile, "the analytic result comes first").not.toContainText("±");
-  expect(await boxOf(tile), "the layout doesn't move").toEqual(refinedBox);
+  // The analytic result misses the SLO, so a fix appears above the tiles.
+  expect(await boxOf(tile), "the tile keeps its size").toMatchObject({ x, width, height });
   await page.getByRole("button", { name: "Reset load" }).click();
   await expect(tile).toHaveText(refinedText, { useInnerText: true });
 

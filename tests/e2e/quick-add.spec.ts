@@ -206,7 +206,7 @@ test("quick add is accessible, corrects typos, and takes several lines", async (
     await clearDesign(page);
     await quickAddField(page).fill("journey Checkout: writes 60/s { app -> api; cart -> pg }");
     await page.keyboard.press("Enter");
-    await expect(page.getByText("Checkout never reaches Cart.").first()).toBeVisible();
+    await expect(page.getByText("“Checkout” never reaches Cart.").first()).toBeVisible();
     await expect(componentNodes(page)).toHaveCount(0);
     await quickAddField(page).fill("journey Checkout: writes 60/s {");
     await page.keyboard.type("\napp -> api -> pg\n}");

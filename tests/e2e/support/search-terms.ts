@@ -14,7 +14,7 @@ export const searchTerms: readonly SearchTerms[] = [
   { label: "Calibrate from measurements", synonyms: "k6, JMeter, calibrate, load test results, measured latency" },
   { label: "Show entities", synonyms: "entity, entities, data model, schema" },
   { label: "Show API endpoints", synonyms: "endpoint, endpoints, API endpoints" },
-  { label: "Show bottlenecks", synonyms: "bottleneck, bottlenecks, choke point, where is the bottleneck" },
+  { label: "Show limits", synonyms: "show bottlenecks, bottleneck, bottlenecks, choke point, where is the bottleneck" },
   {
     label: "Show performance",
     synonyms: "latency, p99, tail latency, response time, p99 latency, end-to-end latency, how fast is it",
