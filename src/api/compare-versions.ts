@@ -49,7 +49,7 @@ export function compareVersions(earlier: Design, later: Design, options: Compare
 
 /** Scripts find a journey's row by its stored name, so the JSON doesn't use its label. */
 function releasedNameOf(
-  { metric, name, note }: Pick<MetricComparison, "metric" | "name" | "note">,
+  { metric, name, note: shownNote, releasedNote: note = shownNote }: Omit<MetricComparison, "verdict">,
   { before, after }: Readonly<Record<"before" | "after", Design>>,
 ): string {
   const id = metric.of === "journey" ? metric.id : null;

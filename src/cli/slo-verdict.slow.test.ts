@@ -50,7 +50,7 @@ describe.each([
     "a missed design-wide availability SLO",
     shop({ availabilityTarget: 0.9995 }),
     false,
-    /Misses 1 of 2 SLOs.*[:.] [Aa]vailability of buy is 99\.9%/u,
+    /Misses 1 of 2 SLOs.*[:.] [Aa]vailability of “buy” is 99\.9%/u,
   ],
   ["a met design-wide availability SLO", shop({ availabilityTarget: 0.99 }), true, /[Mm]eets both SLOs/],
   [

@@ -53,7 +53,7 @@ test("the drill for a primary database failure reports a 15 s failover and 2,250
   );
   expect(answers.detect).toContain("The replicas of db detect the failure within 10 s.");
   expect(answers.detect).toContain(
-    "Alert if the j error rate exceeds 1%. It's 0% normally and 100% during the outage.",
+    "Alert if the error rate of “j” exceeds 1%. It's 0% normally and 100% during the outage.",
   );
   expect(answers.impact).toBe("During the 15 s failover, all requests fail.");
   expect(answers.respond).toContain("It fails over automatically after 15 s.");

@@ -71,6 +71,6 @@ describe("per-user quotas", () => {
 
   it("warn if no component enforces them", () => {
     const { report } = reportOf({ ...tiers(), edges: [["client", "api"]] });
-    expect(report.warnings.join()).toContain("The per-user limit of free isn't enforced");
+    expect(report.warnings.join()).toContain("The per-user limit of “free” isn't enforced");
   });
 });

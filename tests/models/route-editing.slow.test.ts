@@ -98,7 +98,7 @@ describe("views of routes", () => {
     const design = shop("app -> api -> redis, postgres, pricing");
     const browsed = trace(design, "browse", ["redis", "postgresql"]);
     const routed = trace(browsed, "buy", ["postgresql", "pricing"]);
-    expect(textOf(routed, "pricing")).toEqual({ guess: "", label: "buy only" });
+    expect(textOf(routed, "pricing")).toEqual({ guess: "", label: "“buy” only" });
     expect(textOf(routed, "postgresql")).toEqual({ guess: "", label: "on cache miss" });
     expect(textOf(trace(routed, "buy", ["postgresql"]), "pricing")?.label).toBe("not in any journey");
   });
@@ -127,10 +127,10 @@ describe("views of routes", () => {
     const rateWith = (values: Settings): number =>
       Math.round(callRates(run(food, replaceGuess, { ...guess, values }))[guess.record] ?? 0);
     expect(offered.map(({ label, values }) => [label, rateWith(values)])).toEqual([
-      ["Browse only", 2000],
-      ["Checkout only", 60],
-      ["Track order only", 1500],
-      ["Courier location only", 3000],
+      ["“Browse” only", 2000],
+      ["“Checkout” only", 60],
+      ["“Track order” only", 1500],
+      ["“Courier location” only", 3000],
     ]);
   });
 
@@ -140,7 +140,7 @@ describe("views of routes", () => {
       return report && [describeGuessedRoutes(design, report), withHandledBy(design, report).journeys[1]];
     });
     expect(before).toMatchObject([
-      expect.stringContaining("Checkout uses a guessed route"),
+      expect.stringContaining("“Checkout” uses a guessed route"),
       { handledBy: { isGuess: true } },
     ]);
     expect(after).toMatchObject(["", { meetsTargets: false, handledBy: { nodes: ["service-2"], isGuess: false } }]);

@@ -145,7 +145,7 @@ describe("the report's first page", () => {
     expect(title).toBe("# URL shortener");
     expect(line).toMatch(/^2026-12-22 · 1× peak load · design [\da-f]{8} · Plimsoll \d+\.\d+\.\d+$/);
     expect(verdict).toBe(
-      "**PASS: Handles 38,200 req/s and meets all 4 SLOs. The latency SLO of Follow a link is the first limit, at about 70,000. Redirect API is the bottleneck.**",
+      "**PASS: Handles 38,200 req/s and meets all 4 SLOs. Redirect API is the first limit, at 1.8× this load, where it breaks the latency SLO of “Follow a link”. It gets 34,700/s and handles 64,000.**",
     );
     expect(reportFor(design)).toMatch(
       /\| Max throughput \| p99 latency \| Availability \| Monthly cost \|\n.*\n\| 70,000 req\/s \| /,
@@ -156,7 +156,7 @@ describe("the report's first page", () => {
     const design = await templateDesign("url-shortener");
     // Two journeys at 100,000 req/s each exceed the Redirect API's capacity of 64,000 req/s.
     expect(reportFor(withJourneys(design, { ratePerSecond: 100_000 }))).toMatch(
-      /\*\*FAIL: .* is overloaded, so .* SLOs?\. It gets [\d,]+ req\/s and handles about [\d,]+\. Overall, .*\*\*/,
+      /\*\*FAIL: [\d.]+% of requests fail\.\*\*[\s\S]*\| Overloaded \| Demand \| Capacity \|\n.*\n\| Edge gateway \| 200,000\/s \| 75,000 \|/,
     );
     const strict = reportFor(withJourneys(design, { latencyTargets: [{ percentile: 99, ms: 5 }] }));
     expect(strict).toMatch(
@@ -170,7 +170,7 @@ describe("the report's first page", () => {
 
   test("fails a design that's overloaded at an assumed capacity, and names the assumption", () => {
     expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toMatch(
-      /\*\*FAIL: .* is overloaded[.,].* This assumes [\d,]+\sreq\/s per instance\.\*\*/,
+      /\*\*FAIL: .* is overloaded: it gets 90,000\/s and handles [\d,]+ \\?\(assumed\\?\)\.\*\*/,
     );
   });
 

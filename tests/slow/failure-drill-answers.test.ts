@@ -39,7 +39,7 @@ function allAnswers(file: string): readonly string[] {
 }
 
 function expectWellFormed(answers: readonly string[]): void {
-  expect(answers.filter((answer) => !/^[\p{L}\d].*[.]$/u.test(answer) || malformedText.test(answer))).toEqual([]);
+  expect(answers.filter((answer) => !/^“?[\p{L}\d].*[.]$/u.test(answer) || malformedText.test(answer))).toEqual([]);
 }
 
 describe("every component has six complete drill answers and a checklist", () => {

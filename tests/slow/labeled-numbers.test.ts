@@ -138,8 +138,8 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   const inRisks = shorten(/(over )?[\d.]+%/.exec(section)?.[0]);
   expect.soft(availabilities, "availability").toContain(inRisks);
   if (availability[0] === "Failed requests") {
-    const failed = /Overall, (all|[<> \d.]+%)(?: of)? requests\sfail/.exec(cli.replace(/\s+/g, " "))?.[1] ?? "0%";
-    expect.soft(availability[1], "failed requests").toBe(failed.replace("all", "100%"));
+    const failed = /^(All|[<> \d.]+%)(?: of)? requests fail\./m.exec(cli)?.[1] ?? "0%";
+    expect.soft(availability[1], "failed requests").toBe(failed.replace("All", "100%"));
   } else expect.soft(availability[1], "availability in Risks").toBe(inRisks);
   const [columns = [], ...reported] = tableIn(markdown, /^\| Journey \| Traffic \|/m);
   const hasSlos = columns.includes("Latency SLO");

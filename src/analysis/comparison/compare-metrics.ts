@@ -13,7 +13,7 @@ import {
 } from "#src/analysis/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/analysis/metrics/worst-journey.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { journeyLabel, journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -51,19 +51,24 @@ function compareCost(compared: VersionPair): MetricComparison {
 function compareDowntime(compared: VersionPair): MetricComparison {
   const sharedId = pickDowntimeJourney(compared);
   const journeyOf = ({ report }: ComparedVersion) => report && selectedOrWorstJourney(report, sharedId, "availability");
-  const [previous, current] = [compared.before, compared.after].map((version) => {
-    const journey = journeyOf(version);
-    return journey && journeyLabel(version.design, journey.id);
-  });
-  return compare(
+  const namesBy = (nameOf: typeof journeyName): readonly (string | null)[] =>
+    [compared.before, compared.after].map((version) => {
+      const journey = journeyOf(version);
+      return journey && nameOf(version.design, journey.id);
+    });
+  const [previousName, currentName] = namesBy(journeyName);
+  // A label changes with the number of clients, so only the stored names show that the journey differs.
+  const differs = Boolean(previousName && currentName) && previousName !== currentName;
+  const noteOf = ([previous = null, current = null]: readonly (string | null)[]): string | null =>
+    differs ? `${current}, was ${previous}` : (current ?? previous);
+  const row = compare(
     compared,
     "downtime",
     { of: "outages", id: journeyOf(compared.after)?.id ?? "", figure: "downtimeMinutesPerYear" },
     (version) => withTraffic(version, () => journeyOf(version)?.downtimeMinutesPerYear ?? 0),
-    {
-      note: previous && current && previous !== current ? `${current}, was ${previous}` : (current ?? previous ?? null),
-    },
+    { note: noteOf(namesBy(journeyLabel)) },
   );
+  return { ...row, releasedNote: noteOf(namesBy(journeyName)) };
 }
 
 /** Prefers the journey of the availability tile, unless another's downtime changes more than twice as much. */

@@ -217,7 +217,12 @@ describe("limits", () => {
   test("start with an SLO that is missed before the bottleneck saturates", () => {
     const { design, report } = analyzeFile(singleService(400, [{ ratePerSecond: 100, ...p99(60) }]), 2);
     const [slo, saturation] = limitRows(design, report);
-    expect(slo).toMatchObject({ cause: "latency", journey: "order", isFirst: true, waitsFor: "API" });
+    expect(slo).toMatchObject({
+      cause: "latency",
+      journey: "order",
+      isFirst: true,
+      name: expect.stringMatching(/^API: /),
+    });
     expect(saturation).toMatchObject({ id: bottleneckOf(report), name: "API", isFirst: false });
     expect(saturation).toMatchObject({
       today: { load: expect.closeTo(4) },

@@ -13,13 +13,13 @@ test.each([
 
 test("names the journey of a p99 change, and omits a p99 that barely changes", () => {
   const design = sketchFrom("users 10/s -> api\nstaff 1/s -> admin api");
-  const [{ id = "", name = "" } = {}] = design.journeys.values();
+  const [{ id = "" } = {}] = design.journeys.values();
   const cellOf = (afterMs: number | null, slow = 1) =>
     formatSlowestP99(design, {
       slowest: { journey: id, beforeMs: 100, afterMs },
       journeys: [{ id, after: outcomeOf(10, { ok: 0, slow }) } as never],
     });
-  expect(cellOf(200)).toEqual([expect.stringMatching(/^100\sms → 200\sms$/), name]);
+  expect(cellOf(200)).toEqual([expect.stringMatching(/^100\sms → 200\sms$/), "Reads from Users"]);
   expect(cellOf(100.1)).toEqual([]);
   expect([cellOf(null, 0)[0], cellOf(null)[0]]).toEqual(["Down", "Unbounded"]);
 });

@@ -46,8 +46,10 @@ test("a comparison reports only what changed, and detects a regression", () => {
   const [fast, slow] = [withCapacity(110), withCapacity(12)];
   const markdown = markdownOf(buildComparison(fast, slow, "").blocks);
   expect(markdown).toMatch(/\| 46\sms \| 2\.3\ss \(Misses SLO 100\sms\)/);
-  expect(markdown).toMatch(/- \*\*New risk \(critical\):\*\* j misses/);
-  expect(markdownOf(buildComparison(slow, fast, "").blocks)).toMatch(/- \*\*Resolved risk \(critical\):\*\* j misses/);
+  expect(markdown).toMatch(/- \*\*New risk \(critical\):\*\* “j” misses/);
+  expect(markdownOf(buildComparison(slow, fast, "").blocks)).toMatch(
+    /- \*\*Resolved risk \(critical\):\*\* “j” misses/,
+  );
   expect(markdownOf(buildComparison(fast, fast, "").blocks)).not.toMatch(/##|\|/);
   expect([isRegression(fast, slow), isRegression(slow, slow), isRegression(slow, fast)]).toEqual([true, false, false]);
 });

@@ -29,7 +29,7 @@ test("labels the overload behind an undersized session pool as an estimate", () 
   const report = refinedReport({ analysis, catalog, report: analytic });
   expect(report.verdict.overloaded).toBe(true);
   expect(describeRefinement(designOf(design), report)).toEqual([
-    "The result for j is an estimate, because idle client connections keep the server connections of pooler. Run a simulation to check it.",
+    "The result for “j” is an estimate, because idle client connections keep the server connections of pooler. Run a simulation to check it.",
   ]);
   expect(headlineTiles(designOf(design), report, null).latency.description).toContain("is an estimate");
 });

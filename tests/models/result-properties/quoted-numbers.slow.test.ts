@@ -75,7 +75,7 @@ c -> dynamodb`);
   const [cause] = downtimeCauses(required(report.journeys[0], "journey"));
   expect(cause?.nodeIds).toEqual(["cdn"]);
   expect(nodeOf(report, "orders").availability).toBeLessThan(nodeOf(report, "cdn").availability);
-  expect(riskOf(report, /fails if any of/).impact).toMatch(/The largest cause is CDN \(5\d\smin\/year\)\./);
+  expect(riskOf(report, /^Writes fail if any of/).impact).toMatch(/The largest cause is CDN \(5\d\smin\/year\)\./);
 });
 
 test("the report's table of limits has the count that the overload's fix offers", () => {

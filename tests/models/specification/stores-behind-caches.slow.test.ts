@@ -71,7 +71,7 @@ describe("a database behind a cache-aside cache", () => {
     const text = design([pagesOnly, ["s", "db"]]);
     const edge = reportOf(text).edge("s-db");
     expect(edge).toMatchObject({ condition: "miss of cache", conditionByJourney: { export: "always" }, hitRatio: 0.8 });
-    expect(formatEdgeCondition(designOf(text), edge)).toBe("miss of cache; always for Export");
+    expect(formatEdgeCondition(designOf(text), edge)).toBe("miss of cache; always for “Export”");
     // Only exports use this connection.
     const alone = reportOf(design([pagesOnly, ["s", "db", { calls: { export: 1 } }]])).edge("s-db");
     expect(alone.condition).toBe("always");

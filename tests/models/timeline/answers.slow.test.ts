@@ -135,7 +135,7 @@ test("a lost instance has errors in the outage table, and its answer shows a jou
   const answer = runToEnd(
     answerQuestion(state, { type: "failure", effects: [{ type: "down", target: "api", amount: 1 }] }),
   );
-  expect(answer.ok && answer.value.rows[0]?.subject).toMatch(/^Users/);
+  expect(answer.ok && answer.value.rows[0]?.subject).toBe("Reads from Users");
 });
 
 test.each([

@@ -1,4 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { tagShapeOf } from "#src/analysis/appearance/card-status.ts";
 import { indexReports } from "#src/analysis/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/analysis/appearance/edge-text.ts";
 import { machineCount, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
@@ -56,7 +58,7 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
     ...scene.annotations.flatMap(({ annotation: { id, type, text = "" }, box }): LayoutElement[] =>
       type === "frame" ? [{ type: "frame title", id, box: frameTitleBox(box, text) }] : [],
     ),
-    ...[...scene.nodeBoxes].flatMap(([id, box]) => decorationsOf(design, report, journey?.flow, id, box, plain)),
+    ...[...scene.nodeBoxes].flatMap(([id, box]) => decorationsOf(design, report, journey?.flow, id, box, plain, size)),
   ];
   const shapes = shapesOfLabels(design, report, journey, labelScaleAt(Math.ceil(50 / zoom) / 50));
   const obstacles = elements.filter(({ type }) => type !== "frame title").map(({ box }) => box);
@@ -120,14 +122,16 @@ function decorationsOf(
   id: string,
   card: Box,
   plain: CardDecorations,
+  level: NodeDetailLevel,
 ): readonly LayoutElement[] {
   const node = design.nodes.get(id);
   const kind = catalog.get(node?.kind ?? "");
   const instances = indexReports(report).nodes.get(id)?.instances;
+  const tag = tagShapeOf({ text: "First limit, at 1.8×", tone: "limit" }, level, node?.parent !== undefined);
   const decorations = [
     ["stack", { sheets: node && kind ? sheetCount(machineCount(node, kind, instances)) : 0 }],
     ["step", { hasStep: flow !== undefined && journeySteps(flow).stepByNode.has(id) }],
-    ["tag", { tag: id === bottleneckOf(report) ? { width: 128, height: 20 } : undefined }],
+    ["tag", { tag: id === bottleneckOf(report) ? tag : undefined }],
   ] as const;
   return decorations.flatMap(([type, decoration]) =>
     decorationBoxes(card, { ...plain, ...decoration }).map((box) => ({ type, id, box })),

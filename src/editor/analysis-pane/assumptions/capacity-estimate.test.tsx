@@ -48,6 +48,6 @@ test("requirements set the traffic until the user enters a rate", async () => {
   await expectRate(535);
   runAction("pane-assumptions");
   await expectText(await openSection("Capacity estimate"), "set manually");
-  await click("button", /^Relink Reads to requirements/);
+  await click("button", /^Relink reads to requirements/);
   await expectRate(347);
 });

@@ -21,8 +21,8 @@ const eventOf = (id: string) => events.find(({ curveball }) => curveball.id === 
 const idsOf = (some: readonly PreparedCurveball[]) => some.map(({ curveball }) => curveball.id);
 
 test.each([
-  ["lock-down", "stalls", /^Now Driver lock goes down\. What happens to Request a ride, as you drew it\?$/],
-  ["slow-maps", "slow", /SLO is 1\ss\. What happens to Get a fare estimate/],
+  ["lock-down", "stalls", /^Now Driver lock goes down\. What happens to “Request a ride”, as you drew it\?$/],
+  ["slow-maps", "slow", /SLO is 1\ss\. What happens to “Get a fare estimate”/],
   ["storm", "fails", /only autoscaling adds more\. \w+ service normally runs at \d+% utilization on \d+ instances/],
 ])("%s: the prediction is %s, and the check fails for the same reason", (id, outcome, asks) => {
   const event = eventOf(id);

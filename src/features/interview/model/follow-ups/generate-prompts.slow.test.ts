@@ -29,7 +29,7 @@ const prompts = promptsFor(confirmed);
 
 test("offers no curveball, and says why, if a path is unconfirmed or the diagram has an error", () => {
   const broken = withSettings(lastDesign(confirmed), "chat-server", { instances: -1 });
-  expect(promptsFor(drawn)).toEqual({ curveballs: [], blocker: expect.stringMatching(/^Confirm the routes of "/) });
+  expect(promptsFor(drawn)).toEqual({ curveballs: [], blocker: expect.stringMatching(/^Confirm the routes of “/) });
   expect(promptsFor(confirmed, broken)).toEqual({
     curveballs: [],
     blocker: expect.stringMatching(/^Fix the error in the diagram first\. \S/),
