@@ -137,6 +137,7 @@ test("editing journeys, failing a cache, fixing a risk, and sharding each take a
     await input.clickOn(journeyRow(page, "API"));
     await tasks.expectSlowestStep(page);
   });
+  await page.getByRole("button", { name: "Deselect journey" }).click();
 
   await withinActions(page, 4, "list the single points of failure, and watch Redis fail", async (input) => {
     await input.clickOn(analysisTab(page, "Risks"));

@@ -146,6 +146,8 @@ test("a user can edit journeys, fail a cache, fix a risk, and shard with only th
   await test.step("find a journey's slowest step", async () => {
     await activate(journeyRow(page, "API"), "Shift+Tab");
     await tasks.expectSlowestStep(page);
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("region", { name: "Selected journey" })).toHaveCount(0);
   });
 
   await test.step("list the single points of failure, and watch Redis fail", async () => {

@@ -12,7 +12,7 @@ import { centerOf, Recorder } from "./recorder.ts";
 const maxBytes = 600_000;
 /** The slider stops at its first step above this rate, which is more than the default database handles. */
 const overloadPerSecond = 25_000;
-const sliderStepPx = 7;
+const sliderStepPx = 14;
 
 // A small window keeps the text legible at the width of a README.
 test.use({ viewport: { width: 1120, height: 660 }, deviceScaleFactor: 1, contextOptions: { reducedMotion: "reduce" } });

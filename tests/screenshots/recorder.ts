@@ -13,8 +13,8 @@ interface Frame {
   readonly durationMs: number;
 }
 
-const moveFrameMs = 50;
-const framesPerMove = 6;
+const moveFrameMs = 60;
+const framesPerMove = 5;
 const typedTextMs = 250;
 const beforeClickMs = 300;
 /** The palette index for unchanged pixels, and the GIF disposal method that keeps a frame under the next frame. */

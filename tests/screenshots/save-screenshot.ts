@@ -6,7 +6,7 @@ import { expect } from "../e2e/support/test.ts";
 
 // The npm package ships every image in both the docs and the editor, and has a size limit.
 const maxImageBytes = 45_000;
-const quality = 50;
+const quality = 40;
 /** Pages show an image at about 800 px. */
 const imageWidth = 1152;
 

@@ -77,7 +77,7 @@ export async function expectSinglePointsOfFailure(page: Page): Promise<void> {
   await expect(section.getByRole("button")).toHaveText(["PostgreSQL"]);
   const risks = paneSection(page, "Risks by severity").getByRole("listitem");
   // Without PostgreSQL, every write fails. Without Redis, the journeys only degrade.
-  await expect(risks.first()).toContainText(/^High PostgreSQL outage takes down New journey, and fails 21% of/);
+  await expect(risks.first()).toContainText(/^High PostgreSQL outage takes down “New journey”, and fails 21% of/);
   await expect(risks.nth(1)).toContainText(`Medium ${cacheRisk}`);
   await expect(section).toBeInViewport({ ratio: 1 });
 }
@@ -99,7 +99,7 @@ export async function expectCacheRiskFixed(page: Page): Promise<void> {
 export async function expectEveryRequest(page: Page): Promise<void> {
   await expect(databaseConnection(page)).toHaveAccessibleName(/40,500 per second/);
   await expect(page.getByText(cacheQuestion)).toHaveCount(0);
-  await expect(componentNode(page, "PostgreSQL").getByText("Overloaded", { exact: true })).toBeVisible();
+  await expect(componentNode(page, "PostgreSQL")).toHaveAccessibleName(/overloaded, first limit/);
 }
 
 /** Expects 8 expanded shards, whose hot shard gets 40% of the traffic and serves its reads from 2 replicas. */

@@ -42,7 +42,7 @@ test(guide, async ({ page }) => {
 
   await test.step("fix an overload", async () => {
     await quickAdd(page, quoted("shoppers reads 10k/s"));
-    await expect(answer(page)).toContainText(quoted("20% of requests fail and 80% are slow"));
+    await expect(answer(page)).toContainText(quoted("20% of requests fail."));
     await expect(componentNode(page, "Shop API")).toContainText(quoted("125%"));
     await expect(page.getByRole("button", { name: quoted("1 other fix") })).toBeVisible();
     await expect(page.getByRole("button", { name: /assumptions, \d questions$/ })).toBeVisible();
@@ -53,7 +53,7 @@ test(guide, async ({ page }) => {
       .getByRole("button", { name: /^Apply/ })
       .first()
       .click();
-    await expect(answer(page)).toContainText(quoted("at about 16,000"));
+    await expect(answer(page)).toContainText(quoted("at 1.5× this load"));
   });
 
   await test.step("remove a risk", async () => {
