@@ -25,7 +25,7 @@ test("a journey can be added, traced, rerouted, and configured", async ({ page }
     await section.getByRole("textbox", { name: "p99 SLO of New journey" }).fill("10");
     await expect(section.getByRole("img", { name: "Misses its latency SLO" })).toBeVisible();
     await expect(steps).toHaveText([/^API/, /^PostgreSQL/, /^Stripe.*slowest/]);
-    await expect(bar).toContainText(/3 steps add up to \d+.ms mean latency/);
+    await expect(bar).toContainText(/\d+.ms mean latency, 3 steps/);
     await expect(componentNode(page, "Stripe").getByRole("img", { name: /^Step 3 adds/ })).toBeVisible();
   });
 

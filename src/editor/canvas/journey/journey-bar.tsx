@@ -102,15 +102,15 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
   if (meanMs === null) {
     return (
       <>
-        {count}, <b data-state="over">{isSaturated ? "unbounded latency" : "no request succeeds"}</b>
+        <b data-state="over">{isSaturated ? "Unbounded latency" : "No request succeeds"}</b>, {count}
       </>
     );
   }
   if (totalMs == null) return count;
+  // The time comes first, because a narrow bar cuts off the end.
   return (
     <>
-      {count} {lastNumber === 1 ? "adds" : "add up to"} <b>{formatStepDuration(totalMs)}</b>{" "}
-      {isTail ? "in the slowest 1%" : "mean latency"}
+      <b>{formatStepDuration(totalMs)}</b> {isTail ? "in the slowest 1%" : "mean latency"}, {count}
     </>
   );
 }
