@@ -94,8 +94,9 @@ function markInputsAndTiles(): void {
   let shown = "";
   new MutationObserver(() => {
     // Likely ranges arrive later, and can reword the status of an SLO. Read only the values and the headroom.
+    // A small step can leave those as they were, but the answer's title has the load, and updates with them.
     const spans = document.querySelectorAll(
-      '[aria-label="Key metrics"] :is([translate], li:first-child button > :last-child)',
+      '[aria-label="Key metrics"] :is([translate], li:first-child button > :last-child), [aria-label="Answer"] h3',
     );
     const text = [...spans].map(({ textContent }) => textContent).join();
     if (text !== shown && !text.includes("Computing")) performance.mark("tiles");
