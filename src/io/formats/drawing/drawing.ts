@@ -1,7 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
-import type { Color } from "#src/core/design/style/style.ts";
+import type { Color, Side } from "#src/core/design/style/style.ts";
 import type { DrawnStyle } from "./drawn-style.ts";
 
 interface DrawnElement {
@@ -21,11 +21,18 @@ interface DrawnElement {
 export interface Shape extends DrawnElement {
   /** A `box` can be a component or a group. A `frame` is made to be a group, and a `junction` only joins lines. */
   readonly form: "box" | "frame" | "icon" | "text" | "note" | "junction";
-  /** In absolute coordinates. */
+  /** As the tool displays it, after any rotation. In absolute coordinates. */
   readonly box: Box;
   /** The area of a label that's drawn outside the shape. */
   readonly labelBox?: Box | undefined;
+  /** The side of the shape that `labelBox` is on. */
+  readonly labelSide?: Side | undefined;
+  /** The size of the label's first line. */
   readonly fontSize: number;
+  /** A valid value for an item's `link`. */
+  readonly link?: string | undefined;
+  /** Where a collapsed container is displayed. Its `box` and its members are then in free space beside the drawing. */
+  readonly collapsedBox?: Box | undefined;
   /** The words for what the shape depicts, such as "Amazon SQS", or "database" for a cylinder. */
   readonly icon?: string | undefined;
   /** Plimsoll's icon for the same stencil. */
@@ -46,6 +53,7 @@ export interface Stroke {
   readonly key: string;
   readonly points: readonly Position[];
   readonly color: Color | undefined;
+  readonly width?: number | undefined;
 }
 
 export interface LineEnd {
@@ -69,6 +77,8 @@ export interface Drawing {
   readonly shapes: readonly Shape[];
   readonly lines: readonly Line[];
   readonly strokes?: readonly Stroke[];
+  /** One sentence for each kind of visible detail that a design can't keep. The reader adds them to the graph. */
+  readonly warnings?: readonly string[];
 }
 
 /** The most shapes and lines in one file. */

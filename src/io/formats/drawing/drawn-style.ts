@@ -8,6 +8,10 @@ import type { JsonRecord } from "../../import/json-source.ts";
 export interface DrawnStyle extends Style, LineStyle {
   readonly shape?: Shape;
   readonly size?: Size;
+  /** The exact size of a shape's or a line's label. */
+  readonly fontSize?: number;
+  /** Where a label is inside its shape. */
+  readonly verticalAlign?: "top" | "middle" | "bottom";
 }
 
 /** Gives a tool's own properties for each value of a style. If two values match equally well, the first one is read. */
