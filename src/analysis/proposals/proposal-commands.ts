@@ -55,6 +55,7 @@ export function proposedChangeOf(current: Design, proposed: Design): Pick<Propos
     name: _name,
     about: _about,
     text: _text,
+    cardStyle: _style,
     images: _images,
     proposals: _all,
     ...change

@@ -35,6 +35,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       icon: "drawing",
       image: "drawing",
       cardStyle: "drawing",
+      nameSide: "drawing",
       highlight: "drawing",
       locked: "drawing",
       collapsed: "drawing",
@@ -70,10 +71,11 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
 };
 
 /** Returns the widest effect of a change. Ignores the design's name, metadata, and text, which never appear in findings. */
-export function changeScopeOf({ name: _, about: __, text: ___, requirements, prices, ...tables }: Change): ChangeScope {
+export function changeScopeOf(change: Change): ChangeScope {
+  const { name: _name, about: _about, text: _text, cardStyle: _style, requirements, prices, ...tables } = change;
   if (requirements !== undefined || prices !== undefined) return "metrics";
   return widestScope(
-    Object.entries(tables).map(([name, change]) => tableScopeOf(scopesByTable[name as TableName], change)),
+    Object.entries(tables).map(([name, records]) => tableScopeOf(scopesByTable[name as TableName], records)),
   );
 }
 

@@ -7,6 +7,7 @@ import { mergeChangedFields } from "./merge-changed-fields.ts";
 import { type Prices, pricesField } from "./prices.ts";
 import { type RecordMerger, recordMergerOf } from "./proposals/merge-proposal.ts";
 import { forEachTable } from "./queries.ts";
+import { cardStyleField, type StyleValue } from "./style/style.ts";
 import { type StoredText, textField } from "./text/stored-text.ts";
 
 /** A changed record. `before` is absent if the record was added, and `after` is absent if it was removed. */
@@ -34,6 +35,7 @@ export type Change = {
   readonly text?: Pair<StoredText>;
   readonly requirements?: Pair<Requirements>;
   readonly prices?: Pair<Prices>;
+  readonly cardStyle?: Pair<StyleValue<"cardStyle">>;
 };
 
 /** Computes the diff between two designs. Unchanged records are omitted. */
@@ -44,6 +46,7 @@ export function diffDesigns(before: Design, after: Design): Change {
     text: diffValues(before.text ?? {}, after.text ?? {}),
     requirements: diffValues(before.requirements, after.requirements),
     prices: diffValues(before.prices ?? {}, after.prices ?? {}),
+    cardStyle: diffValues(before.cardStyle ?? "card", after.cardStyle ?? "card"),
     ...forEachTable((name) => diffTables<object>(before[name], after[name])),
   }) as Change;
 }
@@ -62,6 +65,7 @@ export function applyChange(design: Design, change: Change): Design {
     ...textField(change.text?.after ?? design.text),
     requirements: applyToFields(design.requirements, change.requirements),
     ...pricesField(applyToFields(design.prices ?? {}, change.prices)),
+    ...cardStyleField(change.cardStyle?.after ?? design.cardStyle),
     ...forEachTable((name) => applyToTable<object>(design[name], change[name], recordMergerOf(name))),
   } as Design;
 }
@@ -73,6 +77,7 @@ export function invertChange(change: Change): Change {
     text: swap(change.text),
     requirements: swap(change.requirements),
     prices: swap(change.prices),
+    cardStyle: swap(change.cardStyle),
     ...forEachTable((name) => invertTable<object>(change[name])),
   }) as Change;
 }

@@ -131,6 +131,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   requirements: "Expected traffic, data volume, and SLOs. Journeys without a rate derive it from these values.",
   ...Object.fromEntries(Object.entries(requirementDescriptions).map(([key, text]) => [`requirements.${key}`, text])),
 
+  cardStyle: "Style of new components, unless most of the components have the other one. Default: card.",
   prices: "The price list and any price overrides for cost estimates.",
   "prices.list":
     "Cloud provider whose on-demand prices apply. Default: each component's own vendor, or else neutral, which isn't tied to a provider.",
@@ -220,6 +221,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.image": "ID of the entry in images that replaces the icon.",
   "nodes.cardStyle":
     '"icon" draws a large icon with the name below it. Set size too, such as 136 × 128. Default: card.',
+  "nodes.nameSide":
+    'Side of an icon that has its name. The icon then fills the whole size. "none" hides the name. Default: below the icon, within the size.',
   "nodes.parent": "ID of the group that contains the component. Default: no group.",
   "nodes.position": "Top-left corner in canvas units, relative to the parent group. Default: placed automatically.",
   "nodes.size": "Width and height in canvas units. Default for a component: 194 × 76.",
@@ -295,6 +298,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "ID of the entry in images to display. If that entry is missing, the alt text is shown instead. A text annotation with a shape shows it as its icon.",
   "annotations.shape": "Draws a text annotation inside this outline.",
   "annotations.icon": "Icon that a text annotation with a shape shows above its text, instead of the outline.",
+  "annotations.nameSide": "Side of the icon that has the text, as for a component.",
   "annotations.points":
     "Points of a freehand stroke as a flat list of x, y pairs, in canvas units relative to position.",
   "annotations.penWidth": "Width of a freehand stroke, in canvas units. Default: 2.",

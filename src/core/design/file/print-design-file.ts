@@ -5,6 +5,7 @@ import type { Design, JsonValue } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { pricesField } from "../prices.ts";
 import { forEachTable } from "../queries.ts";
+import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { canonicalize } from "./canonical.ts";
 import { printJson } from "./print-json.ts";
@@ -34,6 +35,7 @@ export function designToValue(design: Design): Readonly<Record<string, JsonValue
       ...textField(design.text),
       requirements: nonEmpty(design.requirements),
       ...pricesField(design.prices),
+      ...cardStyleField(design.cardStyle),
       ...forEachTable((name) => nonEmpty([...design[name].values()])),
     },
     designFileSchema,

@@ -12,6 +12,7 @@ import { pricesField } from "../prices.ts";
 import { pruneViews } from "../prune-views.ts";
 import { forEachTable } from "../queries.ts";
 import { settleShapes } from "../style/shapes.ts";
+import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape, checkValueLimits } from "./check-shape.ts";
@@ -115,6 +116,7 @@ function toDesign(file: DesignFile): Design {
     ...textField(file.text),
     requirements: file.requirements ?? {},
     ...pricesField(file.prices),
+    ...cardStyleField(file.cardStyle),
     ...(tables as Pick<Design, TableName>),
   };
 }

@@ -20,10 +20,10 @@ export function drawnNodeOf({ nodes, annotations }: Design, id: string): DesignN
 }
 
 const toShapeNode = memoize((annotation: Annotation): DesignNode => {
-  const { id, text = "", shape, icon, image, size, colour: highlight, textSize, align, dash } = annotation;
+  const { id, text = "", shape, icon, image, nameSide, size, colour: highlight, textSize, align, dash } = annotation;
   const [name = "", ...otherLines] = text.split("\n");
   const description = nonEmpty(otherLines.join("\n"));
   const cardStyle = (icon ?? image) === undefined ? undefined : ("icon" as const);
-  const style = definedFields({ shape, icon, image, size, cardStyle, highlight, textSize, align, dash });
+  const style = definedFields({ shape, icon, image, nameSide, size, cardStyle, highlight, textSize, align, dash });
   return { id, kind: "undecided", name, ...definedFields({ description }), ...style };
 });

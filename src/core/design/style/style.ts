@@ -17,6 +17,11 @@ export type StyleValue<Key extends StyleKey> = (typeof styleValues)[Key][number]
 /** An absent property has the default for the item's type. */
 export type Style<Keys extends StyleKey = StyleKey> = { readonly [Key in Keys]?: StyleValue<Key> };
 
+/** Returns the `cardStyle` field to spread into a design. Omits the default, so that equivalent designs compare equal. */
+export function cardStyleField(cardStyle: StyleValue<"cardStyle"> | undefined): Style<"cardStyle"> {
+  return cardStyle === "icon" ? { cardStyle } : {};
+}
+
 export type Color = StyleValue<"color">;
 
 export const shapes = ["rectangle", "ellipse", "diamond"] as const;
@@ -26,6 +31,10 @@ export type Shape = (typeof shapes)[number];
 export const sides = ["top", "right", "bottom", "left"] as const;
 
 export type Side = (typeof sides)[number];
+
+export const nameSides = [...sides, "none"] as const;
+
+export type NameSide = (typeof nameSides)[number];
 
 /** How a connection or an arrow is drawn. */
 export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize"> {

@@ -111,7 +111,7 @@ function withoutConflicts(design: Design, change: Change, conflicts: Set<string>
   function mergeFields<Value extends object>(current: Value, pair: { before: Value; after: Value }, label: string) {
     return { before: current, after: mergeChangedFields(current, pair.before, pair.after, () => conflicts.add(label)) };
   }
-  const { name, about, text, requirements, prices } = mergeWording(design, change);
+  const { name, about, text, requirements, prices, cardStyle } = mergeWording(design, change);
   if (name !== undefined && name.before !== design.name && name.after !== design.name) conflicts.add("the name");
   const tables = tableNames.flatMap((table) => {
     const tableChange: TableChange<Named> | undefined = change[table];
@@ -124,6 +124,7 @@ function withoutConflicts(design: Design, change: Change, conflicts: Set<string>
     ...Object.fromEntries(tables),
     ...(name?.before === design.name && { name }),
     ...(text && { text }),
+    ...(cardStyle && { cardStyle }),
     ...(about && { about: mergeFields(design.about ?? {}, about, "the description") }),
     ...(requirements && { requirements: mergeFields(design.requirements, requirements, "the requirements") }),
     ...(prices && { prices: mergeFields(design.prices ?? {}, prices, "the prices") }),
