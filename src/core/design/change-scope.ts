@@ -36,6 +36,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       image: "drawing",
       cardStyle: "drawing",
       nameSide: "drawing",
+      outline: "drawing",
       highlight: "drawing",
       locked: "drawing",
       collapsed: "drawing",

@@ -1,6 +1,7 @@
 import { traitTexts } from "#src/analysis/inference/traits/trait-texts.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
+import { describeBox, describeLine } from "./style-descriptions.ts";
 
 /** Descriptions of the keys under `requirements` in a design file. The type requires one for every key. */
 const requirementDescriptions: Readonly<Record<keyof Requirements, string>> = {
@@ -60,24 +61,6 @@ const from =
 const imported =
   "Values as the source last set them. A later import keeps any value that differs, because you changed it.";
 const locked = "If true, the editor prevents moving, resizing, and deleting the element. Default: false.";
-
-const textSize = "Size of the text. Default: small.";
-const align = "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.";
-
-const lineKeys = {
-  line: "Shape of the line. Default: elbow for a connection, and straight for an arrow.",
-  dash: "Dash pattern of the line or border. Default: by call mode for a connection, and dotted otherwise.",
-  weight: "Width of the line. Default: thin.",
-  heads: "Which ends have an arrowhead. Default: end.",
-  textSize,
-  sourceSide: "Side that the start of the line is pinned to. Default: automatic.",
-  targetSide: "Side that the end of the line is pinned to. Default: automatic.",
-  labelAt: "Position of the label, from 0 at the start of the line to 1 at its end. Default: automatic.",
-  bend: "Offset of a curve's middle in canvas units, to the right of its direction. Default: automatic.",
-};
-
-const describeLine = (table: string): Record<string, string> =>
-  Object.fromEntries(Object.entries(lineKeys).map(([key, text]) => [`${table}.${key}`, text]));
 
 const measurementKeys = {
   ratePerSecond: "Completed requests per second across all instances, including failed ones. Required without users.",
@@ -228,8 +211,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.size": "Width and height in canvas units. Default for a component: 194 × 76.",
   "nodes.shape": "Draws a plain box (type undecided) as this shape. Its connections carry no traffic.",
   "nodes.description": "A few lines that the card shows below its name.",
-  "nodes.textSize": textSize,
-  "nodes.align": align,
+  "nodes.outline": "Draws a component or group as this plain shape, instead of as a card. It keeps its type.",
+  ...describeBox("nodes"),
   "nodes.dash": "Dash pattern of a shape's or group's border.",
   "nodes.reason": "Purpose of the component, shown in reports.",
   "nodes.settings": "Settings that override the defaults of the component type.",
@@ -307,7 +290,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "annotations.shows": "Makes a text annotation a table that follows an entity, all endpoints, or the numbered steps.",
   "annotations.of": "ID of the entity or journey that the table shows.",
   ...describeLine("annotations"),
-  "annotations.align": align,
+  ...describeBox("annotations"),
   "annotations.colour": "Color of the annotation. Default: the theme's neutral color.",
   "annotations.order": "Slide index of a frame in presentation mode, starting at 0. Default: reading order.",
   "annotations.locked": locked,

@@ -11,7 +11,8 @@ import {
 } from "#src/core/design/geometry/layout-text.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
-import type { StyleValue } from "#src/core/design/style/style.ts";
+import { outlinePaths } from "#src/core/design/style/shape-outline.ts";
+import type { Shape, StyleValue } from "#src/core/design/style/style.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { isGroup } from "../is-group.ts";
@@ -28,17 +29,17 @@ function border(stroke: string, strokeWidth: number, dash: StyleValue<"dash">): 
 }
 
 /** The fraction of a shape's width that its text can use. */
-const textFractions = { rectangle: 1, ellipse: 0.85, diamond: 0.7 } as const;
+const textFractions: Partial<Record<Shape, number>> = { ellipse: 0.85, cloud: 0.8, diamond: 0.7, triangle: 0.6 };
 
 export function shapeTextBox({ shape = "rectangle" }: DesignNode, box: Box): Box {
-  const width = Math.max(24, box.width * textFractions[shape] - 16);
+  const width = Math.max(24, box.width * (textFractions[shape] ?? 1) - 16);
   return { ...box, x: box.x + (box.width - width) / 2, width };
 }
 
 const shapeText = ({ name, description }: DesignNode): string => joinNonEmpty([name, description], "\n");
 
-/** Each outline is about |x|^n + |y|^n = 1 for this n. */
-const outlineExponents = { rectangle: 20, ellipse: 2, diamond: 1 } as const;
+/** Each outline is about |x|^n + |y|^n = 1 for this n, which is 2 by default. */
+const outlineExponents: Partial<Record<Shape, number>> = { rectangle: 20, diamond: 1, triangle: 1 };
 
 /** A longer word, such as a URL, can break. */
 const maxWordEms = 14;
@@ -46,7 +47,7 @@ const maxWordEms = 14;
 /** Returns true if a shape's text stays inside its outline without breaking a word. */
 export function fitsShapeText(node: DesignNode, box: Box, font = textFonts[node.textSize ?? "small"]): boolean {
   const { shape = "rectangle", align = "center" } = node;
-  const [text, exponent] = [shapeText(node), outlineExponents[shape]];
+  const [text, exponent] = [shapeText(node), outlineExponents[shape] ?? 2];
   const { width } = shapeTextBox(node, box);
   const layout = layoutText(text, font, width);
   const wideLayout = layoutText(text, font, Math.max(width, maxWordEms * font.size));
@@ -83,9 +84,16 @@ export function layoutShapeText(
   const isCentered = (node.align ?? "center") === "center";
   const area = boxAround(centerOf(box), { width: isCentered ? layout.width : width, height: layout.height });
   if (textSide === undefined) return { layout, area };
-  const inset = 8 + (box.height * (1 - textFractions[node.shape ?? "rectangle"])) / 2;
+  const inset = 8 + (box.height * (1 - (textFractions[node.shape ?? "rectangle"] ?? 1))) / 2;
   const shift = Math.max(0, area.y - box.y - inset);
   return { layout, area: { ...area, y: area.y + (textSide === "top" ? -shift : shift) } };
+}
+
+function outlineMark(shape: Shape, box: Box, paint: Mark["attributes"]): Mark {
+  if (shape === "rectangle") return mark("rect", { ...box, rx: 4, ...paint });
+  const { x, y } = centerOf(box);
+  if (shape === "ellipse") return mark("ellipse", { cx: x, cy: y, rx: box.width / 2, ry: box.height / 2, ...paint });
+  return mark("g", paint, ...outlinePaths(shape, box).map((d) => mark("path", { d })));
 }
 
 /** Draws a shape's outline, and then its text. */
@@ -98,15 +106,8 @@ export function shapeMarks(
   const { shape = "rectangle", highlight, dash = "solid", align = "center" } = node;
   const { fill, ink } = highlight ? swatchOf(highlight, palette) : { fill: palette.panel, ink: palette.connection };
   const paint = { fill, strokeLinejoin: "round", ...border(ink, 1.5, dash) };
-  const { x, y } = centerOf(box);
-  const [rx, ry] = [box.width / 2, box.height / 2];
-  const outlines = {
-    rectangle: mark("rect", { ...box, rx: 4, ...paint }),
-    ellipse: mark("ellipse", { cx: x, cy: y, rx, ry, ...paint }),
-    diamond: mark("path", { d: `M${x} ${box.y}l${[rx, ry, -rx, ry, -rx, -ry].join(" ")}Z`, ...paint }),
-  };
   const { layout, area } = layoutShapeText(node, box, textSide);
-  return [outlines[shape], ...layoutMarks(layout, area, { align, ink: palette.ink }, palette)];
+  return [outlineMark(shape, box, paint), ...layoutMarks(layout, area, { align, ink: palette.ink }, palette)];
 }
 
 interface ContainerAppearance {

@@ -1,5 +1,6 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
+import { insideTestOf } from "../style/shape-outline.ts";
 import type { Shape, Side } from "../style/style.ts";
 import { type Box, centerOf, distanceBetween, type LineSegment, midpointOf, offsetBetween } from "./box.ts";
 import { outward, type SidedEdge } from "./edge-ports.ts";
@@ -20,13 +21,6 @@ const sampleCount = 32;
 /** A line aims this far inside a large box, which is the center of a default card. */
 const aimDepth = { x: 97, y: 38 } as const;
 
-/** Each is 0.5 on the outline, given the distances from the center as fractions of the width and height. */
-const norms: Readonly<Record<Shape, (x: number, y: number) => number>> = {
-  rectangle: Math.max,
-  ellipse: Math.hypot,
-  diamond: (x, y) => x + y,
-};
-
 function rightOf(line: LineSegment): Position {
   const { x, y } = directionOf(...line);
   return { x: -y, y: x };
@@ -34,10 +28,10 @@ function rightOf(line: LineSegment): Position {
 
 /** Returns the point where a ray from inside a shape leaves it. */
 export function outlinePoint(box: Box, from: Position, direction: Position, shape: Shape = "rectangle"): Position {
+  const isInside = insideTestOf(shape, box);
   let distance = 0;
   for (let step = box.width + box.height; step > 1e-4; step /= 2) {
-    const { x, y } = offsetBetween(centerOf(box), moveAlong(from, direction, distance + step));
-    if (norms[shape](Math.abs(x / box.width), Math.abs(y / box.height)) <= 0.5) distance += step;
+    if (isInside(moveAlong(from, direction, distance + step))) distance += step;
   }
   return moveAlong(from, direction, Math.round(distance * 100) / 100);
 }

@@ -1,6 +1,7 @@
 import * as v from "valibot";
-import { choice, coordinate, ratio } from "../schema-builders.ts";
-import { sides, styleValues } from "./style.ts";
+import { limits } from "../limits.ts";
+import { choice, coordinate, flag, integerIn, numberIn, ratio, recordOf } from "../schema-builders.ts";
+import { sides, styleValues, verticalAligns } from "./style.ts";
 
 export const colorField = v.exactOptional(choice(styleValues.color));
 
@@ -8,7 +9,27 @@ const textSize = v.exactOptional(choice(styleValues.textSize));
 const dash = v.exactOptional(choice(styleValues.dash));
 const side = v.exactOptional(choice(sides));
 
-export const boxStyleFields = { textSize, align: v.exactOptional(choice(styleValues.align)), dash };
+const fontSize = v.exactOptional(numberIn({ least: 1, most: 1000 }));
+const colorHint = 'a color such as "#1a2b3c", or "none"';
+const exactColor = v.exactOptional(v.pipe(v.string(colorHint), v.regex(/^(?:#[0-9a-fA-F]{6}|none)$/, colorHint)));
+
+const exactFields = { fontSize, textColor: exactColor, strokeColor: exactColor };
+
+export const boxStyleFields = {
+  textSize,
+  align: v.exactOptional(choice(styleValues.align)),
+  dash,
+  ...exactFields,
+  verticalAlign: v.exactOptional(choice(verticalAligns)),
+  bold: v.exactOptional(flag),
+  descriptionSize: fontSize,
+  noWrap: v.exactOptional(flag),
+  textOffset: v.exactOptional(recordOf({ x: coordinate, y: coordinate })),
+  fillColor: exactColor,
+  strokeWidth: v.exactOptional(numberIn({ least: 0, most: 1000 })),
+  cornerRadius: v.exactOptional(numberIn({ least: 0, most: limits.coordinate })),
+  zIndex: v.exactOptional(integerIn({ least: 0, most: 1_000_000 })),
+};
 
 export const lineStyleFields = {
   heads: v.exactOptional(choice(styleValues.heads)),
@@ -20,4 +41,5 @@ export const lineStyleFields = {
   targetSide: side,
   labelAt: v.exactOptional(ratio),
   bend: v.exactOptional(coordinate),
+  ...exactFields,
 };

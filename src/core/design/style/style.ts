@@ -24,7 +24,20 @@ export function cardStyleField(cardStyle: StyleValue<"cardStyle"> | undefined): 
 
 export type Color = StyleValue<"color">;
 
-export const shapes = ["rectangle", "ellipse", "diamond"] as const;
+/** The shapes that the editor has tools for. */
+export const basicShapes = ["rectangle", "ellipse", "diamond"] as const;
+
+/** A triangle points up, a document has a wavy bottom, and a person is the C4 model's box with a head. */
+export const shapes = [
+  ...basicShapes,
+  "cylinder",
+  "cloud",
+  "hexagon",
+  "parallelogram",
+  "triangle",
+  "document",
+  "person",
+] as const;
 
 export type Shape = (typeof shapes)[number];
 
@@ -36,8 +49,47 @@ export const nameSides = [...sides, "none"] as const;
 
 export type NameSide = (typeof nameSides)[number];
 
+export const verticalAligns = ["top", "middle", "bottom"] as const;
+
+export type VerticalAlign = (typeof verticalAligns)[number];
+
+/**
+ * Exact values from an imported drawing. They outrank the named size and color, and choosing one of those removes them.
+ * A color is "#rrggbb" or "none", as in the light theme. The dark theme derives its own.
+ */
+export interface ExactStyle {
+  /**
+   * The size of the name or text in canvas units, at every zoom. Such text is literal, so don't escape Markdown in it.
+   * It wraps between words, and overflows its box.
+   */
+  readonly fontSize?: number;
+  readonly textColor?: string;
+  /** The color of a line, a freehand stroke, or a border. */
+  readonly strokeColor?: string;
+}
+
+/** The exact look of a shape, outline, text, note, or frame. The text properties apply only with `fontSize`. */
+export interface ExactBoxStyle extends ExactStyle {
+  /** Default: middle in a shape, and top in a container, frame, note, or text. */
+  readonly verticalAlign?: VerticalAlign;
+  readonly bold?: boolean;
+  /** Gives the description, or an annotation's text after its first line, its own size. That text is never bold. */
+  readonly descriptionSize?: number;
+  /** If true, lines end only at the text's own line breaks. */
+  readonly noWrap?: boolean;
+  /** Moves the text from its aligned position, in canvas units. Text has no padding beyond 2 units at each border. */
+  readonly textOffset?: { readonly x: number; readonly y: number };
+  readonly fillColor?: string;
+  /** The width of the border, in canvas units. */
+  readonly strokeWidth?: number;
+  /** The radius of a rectangle's corners, in canvas units. */
+  readonly cornerRadius?: number;
+  /** The place in the drawing's back-to-front order. Nodes and annotations share one sequence. */
+  readonly zIndex?: number;
+}
+
 /** How a connection or an arrow is drawn. */
-export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize"> {
+export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize">, ExactStyle {
   /** The side that an end is pinned to. */
   readonly sourceSide?: Side;
   readonly targetSide?: Side;

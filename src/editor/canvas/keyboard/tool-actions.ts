@@ -1,4 +1,4 @@
-import { shapes } from "#src/core/design/style/style.ts";
+import { basicShapes } from "#src/core/design/style/style.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -80,7 +80,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       isOn: () => canvas.getState().isToolLocked,
       run: () => canvas.setState(({ isToolLocked }) => ({ isToolLocked: !isToolLocked })),
     },
-    ...shapes.map(
+    ...basicShapes.map(
       (variant): Action => ({
         id: `tool-${variant}`,
         name: `Add ${variant}`,

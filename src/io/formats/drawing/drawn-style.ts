@@ -15,7 +15,7 @@ export interface DrawnStyle extends Style, LineStyle {
 }
 
 /** Gives a tool's own properties for each value of a style. If two values match equally well, the first one is read. */
-export type StyleTable = { readonly [Key in keyof DrawnStyle]?: Record<DrawnStyle[Key] & string, JsonRecord> };
+export type StyleTable = { readonly [Key in keyof DrawnStyle]?: Partial<Record<DrawnStyle[Key] & string, JsonRecord>> };
 
 export const fontSizes: NonNullable<StyleTable["textSize"]> = {
   small: { fontSize: textSizes.small },

@@ -5,6 +5,7 @@ import { describeUtilization } from "#src/analysis/metrics/text/utilization-text
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
+import type { Shape } from "#src/core/design/style/style.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
@@ -20,7 +21,18 @@ const maxEdges = 500;
 const maxChars = 50_000;
 
 const links = { solid: "-->", dashed: "-.->", double: "==>", dotted: "-.-o" } as const;
-const plainShapes = { rectangle: ["[", "]"], ellipse: ["((", "))"], diamond: ["{", "}"] } as const;
+const plainShapes: Readonly<Record<Shape, readonly [string, string]>> = {
+  rectangle: ["[", "]"],
+  ellipse: ["((", "))"],
+  diamond: ["{", "}"],
+  cylinder: ["[(", ")]"],
+  cloud: ["([", "])"],
+  hexagon: ["{{", "}}"],
+  parallelogram: ["[/", "/]"],
+  triangle: ["[/", "\\]"],
+  document: ["[", "]"],
+  person: ["(", ")"],
+};
 
 interface FlowchartOptions {
   /** Adds each component's utilization and each connection's rate. */

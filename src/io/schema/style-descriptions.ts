@@ -1,0 +1,44 @@
+const sharedKeys = {
+  textSize: "Size of the text. Default: small.",
+  fontSize: "Exact size of the text in canvas units. It overrides textSize, and turns off Markdown and shrinking.",
+  textColor: 'Exact color of the text in the light theme, such as "#1a2b3c".',
+  strokeColor: 'Exact color of the line or border in the light theme, or "none".',
+};
+
+const boxKeys = {
+  ...sharedKeys,
+  align: "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.",
+  verticalAlign: "Vertical alignment of text that has a fontSize. Default: middle in a shape, and top elsewhere.",
+  bold: "If true, text that has a fontSize is bold. Default: false.",
+  descriptionSize: "Exact size of the description, or of an annotation's text after its first line. Default: fontSize.",
+  noWrap: "If true, text that has a fontSize breaks only at its own line breaks. Default: false.",
+  textOffset: "Distance that text with a fontSize moves from its aligned position, in canvas units.",
+  "textOffset.x": "Distance to the right.",
+  "textOffset.y": "Distance down.",
+  fillColor: 'Exact color of the fill in the light theme, or "none".',
+  strokeWidth: "Width of the border, in canvas units.",
+  cornerRadius: "Radius of a rectangle's corners, in canvas units.",
+  zIndex: "Stacking order of overlapping items. A higher number is in front.",
+};
+
+const lineKeys = {
+  line: "Shape of the line. Default: elbow for a connection, and straight for an arrow.",
+  dash: "Dash pattern of the line or border. Default: by call mode for a connection, and dotted otherwise.",
+  weight: "Width of the line. Default: thin.",
+  heads: "Which ends have an arrowhead. Default: end.",
+  ...sharedKeys,
+  sourceSide: "Side that the start of the line is pinned to. Default: automatic.",
+  targetSide: "Side that the end of the line is pinned to. Default: automatic.",
+  labelAt: "Position of the label, from 0 at the start of the line to 1 at its end. Default: automatic.",
+  bend: "Offset of a curve's middle in canvas units, to the right of its direction. Default: automatic.",
+};
+
+type Descriptions = Record<string, string>;
+
+function describeKeys(table: string, keys: Descriptions): Descriptions {
+  return Object.fromEntries(Object.entries(keys).map(([key, text]) => [`${table}.${key}`, text]));
+}
+
+export const describeBox = (table: string): Descriptions => describeKeys(table, boxKeys);
+
+export const describeLine = (table: string): Descriptions => describeKeys(table, lineKeys);
