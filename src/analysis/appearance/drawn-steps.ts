@@ -1,10 +1,11 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { mapRecords, omit, withField } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Annotation, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import type { Annotation, Design, DesignEdge, Journey, Step } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { appendTo, ascending, nonEmpty, unique } from "#src/core/util/collections.ts";
+import { compareSteps } from "#src/core/design/text/parse-step.ts";
+import { appendTo, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -13,9 +14,10 @@ import { type DrawnStep, numberedSteps } from "./numbered-steps.ts";
 type Edges = Design["edges"];
 
 const listSteps = memoize((edges: Edges): readonly DrawnStep[] => {
-  const byNumber = new Map<number, string[]>();
+  const byNumber = new Map<Step, string[]>();
   for (const { id, steps } of edges.values()) for (const number of unique(steps ?? [])) appendTo(byNumber, number, id);
-  return Array.from(byNumber, ([number, ids]) => ({ number, edges: ids })).sort(ascending(({ number }) => number));
+  const drawn = Array.from(byNumber, ([number, ids]) => ({ number, edges: ids }));
+  return drawn.sort((first, second) => compareSteps(first.number, second.number));
 });
 
 const listMarkers = memoize(
@@ -47,14 +49,14 @@ export function showsSteps(design: Design, catalog: Catalog, steps: readonly Dra
   return drawn.length > 0 && drawn.length === steps.length && drawn.every((step, at) => isSameStep(step, steps[at]));
 }
 
-export function withEdgeSteps(edge: DesignEdge, numbers: readonly number[]): DesignEdge {
-  const steps = unique(numbers).sort((first, second) => first - second);
+export function withEdgeSteps(edge: DesignEdge, numbers: readonly Step[]): DesignEdge {
+  const steps = unique(numbers).sort(compareSteps);
   return sameJson(steps, edge.steps ?? []) ? edge : withField(edge, "steps", nonEmpty(steps));
 }
 
 /** Replaces all step numbers. */
 export function withSteps(design: Design, steps: readonly DrawnStep[]): Design {
-  const numbers = new Map<string, number[]>();
+  const numbers = new Map<string, Step[]>();
   for (const { number, edges } of steps) for (const id of edges) appendTo(numbers, id, number);
   return {
     ...design,

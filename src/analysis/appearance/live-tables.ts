@@ -67,7 +67,7 @@ function legendLines(design: Design, catalog: Catalog, journeyId: string): reado
   });
   const title = hasJourney ? journeyLabel(design, journeyId) : "Steps";
   // In Markdown, only a list that starts at 1 can directly follow a paragraph.
-  const gap = (drawn[0]?.number ?? 1) > 1 ? [""] : [];
+  const gap = (drawn[0]?.number ?? 1) !== 1 ? [""] : [];
   return [`**${escapeNote(title)}**`, ...gap, ...rows];
 }
 

@@ -2,7 +2,7 @@ import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
 import { allSteps, type Step, type StepItem, sequenceSteps } from "#src/analysis/metrics/steps/sequence-steps.ts";
 import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Step as StepNumber } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
@@ -10,7 +10,7 @@ import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/resu
 import { addTo, getOrCreate, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 
 export interface DrawnStep {
-  readonly number: number;
+  readonly number: StepNumber;
   /** Equivalent connections, such as those to a service in two zones, share a step. */
   readonly edges: readonly string[];
 }

@@ -29,6 +29,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
     fields: {
       ...styleScopes,
       description: "drawing",
+      link: "drawing",
       position: "drawing",
       size: "drawing",
       product: "drawing",

@@ -39,6 +39,7 @@ export const limits = {
   idLength: 64,
   /** Maximum characters in a name or title. */
   labelLength: 200,
+  linkLength: 2_000,
   /** Maximum characters in a reason, note, or decision. */
   textFieldLength: 10_000,
   /** Maximum coordinates in a freehand stroke, at two per point. */

@@ -2,10 +2,12 @@ import * as v from "valibot";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
-import type { SettingRange } from "./document.ts";
+import type { SettingRange, Step } from "./document.ts";
 import { idRule, isValidId } from "./ids.ts";
 import { cloneJsonRecord, isPlainRecord, type JsonValueError } from "./json-value.ts";
 import { limits } from "./limits.ts";
+import { linkRule, parseLink } from "./text/parse-link.ts";
+import { parseStep, stepRule } from "./text/parse-step.ts";
 
 /**
  * Building blocks for the design schemas. Each message is a phrase that completes "Expected …". The caller describes
@@ -117,6 +119,16 @@ function textUpTo(maxLength: number) {
 
 export const label = textUpTo(limits.labelLength);
 export const longText = textUpTo(limits.textFieldLength);
+
+export const linkSchema = v.custom<string>(
+  (value) => typeof value === "string" && parseLink(value) === value,
+  linkRule,
+);
+
+export const stepSchema = v.custom<Step>(
+  (value) => (typeof value === "number" || typeof value === "string") && parseStep(`${value}`) === value,
+  stepRule,
+);
 
 /**
  * A schema that deep-clones arbitrary JSON settings. Check the depth with `scanValue` first. Each kind validates its

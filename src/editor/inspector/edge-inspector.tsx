@@ -104,7 +104,7 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
           value={steps.join(", ")}
           placeholder="none"
           onCommit={(text) => {
-            const numbers = text.match(/[^\s,]+/g)?.map(Number) ?? [];
+            const numbers = text.match(/[^\s,]+/g) ?? [];
             return run(`Number ${edgeName}`, setEdgeSteps, { id: edge.id, steps: numbers });
           }}
         />

@@ -1,4 +1,4 @@
-import type { Journey, Settings } from "#src/core/design/document.ts";
+import type { Journey, Settings, Step } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { Shape, Style } from "#src/core/design/style/style.ts";
@@ -110,6 +110,8 @@ export interface ImportedComponent extends ImportedItem {
   readonly clues?: TypeClues;
   /** The lines of a diagram's label below the name, which the card shows. */
   readonly subtitle?: string;
+  /** As the source gives it. The design gets it only if `parseLink` accepts it. */
+  readonly link?: string | undefined;
   /** Its purpose, which becomes the component's rationale. */
   readonly description?: string;
   /** Absent if the source doesn't say, as in a drawing. */
@@ -138,7 +140,7 @@ export interface ImportedConnection extends ImportedItem {
   readonly target: string;
   readonly label?: string;
   /** Step numbers, which apply only if the connection is new to the design. */
-  readonly steps?: readonly number[];
+  readonly steps?: readonly Step[];
   /** Where the connection comes from, for the preview's summary, such as "depends_on" or "URLs". */
   readonly evidence?: string;
   /** Defaults to "declared". */
@@ -168,7 +170,7 @@ export interface ImportedConnection extends ImportedItem {
   /** Set if one drawn line leads straight from the source to the target. */
   readonly path?: DrawnPath;
   /** The step number that a drawing shows on it. */
-  readonly step?: number;
+  readonly step?: Step;
 }
 
 /**

@@ -62,6 +62,9 @@ const imported =
   "Values as the source last set them. A later import keeps any value that differs, because you changed it.";
 const locked = "If true, the editor prevents moving, resizing, and deleting the element. Default: false.";
 
+const link =
+  'What the element opens: an http or https URL, or "view:" and the ID of a view. "view:" alone is the main diagram.';
+
 const measurementKeys = {
   ratePerSecond: "Completed requests per second across all instances, including failed ones. Required without users.",
   users: "Number of users in a closed-loop test, where each waits for a response before sending again.",
@@ -232,6 +235,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.failureAnswers.whole": "Answers for each failure drill step when the entire component or location fails.",
   "nodes.failureAnswers.checklist": "Answers to the failure checklist, by question.",
   "nodes.highlight": "Color of the component, shape, or group. It doesn't affect metrics. Default: by type.",
+  "nodes.link": link,
   "nodes.locked": locked,
   "nodes.collapsed":
     "If true, the group is drawn as one card at its position, and its size is the size when expanded. It doesn't affect metrics. Default: false.",
@@ -252,7 +256,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "edges.guessed": guessed,
   ...describeTraits("edges"),
   "edges.ranges": "Bounds of uncertain inputs. Maps a connection setting name to [low, high] in the setting's unit.",
-  "edges.steps": "Step numbers that the diagram shows on the connection, such as [2]. Default: none.",
+  "edges.steps": 'Steps that the diagram shows on the connection, such as [2] or ["2b", "3.1"]. Default: none.',
   "edges.rateScale": "Computed from the connection's rate: a multiplier for its calls or its weight.",
   "edges.drawnOnly":
     "If true, the connection is display-only and carries no load, which suits a reply or a push. Default: false.",
@@ -293,6 +297,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   ...describeBox("annotations"),
   "annotations.colour": "Color of the annotation. Default: the theme's neutral color.",
   "annotations.order": "Slide index of a frame in presentation mode, starting at 0. Default: reading order.",
+  "annotations.link": link,
   "annotations.locked": locked,
 
   scenarios: "Saved what-if scenarios. Reports answer them, and you can simulate those with effects.",

@@ -2,11 +2,13 @@ import { limits } from "#src/core/design/limits.ts";
 import {
   freeSettings,
   idSchema,
+  linkSchema,
   numbersById,
   type Range,
   rangesByName,
   rulesByName,
   settingRange,
+  stepSchema,
 } from "#src/core/design/schema-builders.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 
@@ -35,10 +37,13 @@ interface ValidatorStep {
 }
 
 const pair: JsonSchema = { type: "array", items: { type: "number" }, minItems: 2, maxItems: 2 };
+const substep: JsonSchema = { type: "string", pattern: "^[1-9]\\d*(\\.\\d\\d?){0,2}[A-Za-z]?$" };
 
 /** Schemas for custom validators, which are functions and can't be introspected. */
 const customValidatorSchemas = new Map<unknown, JsonSchema>([
   [idSchema, { type: "string", maxLength: limits.idLength, pattern: "^([\\w.:-]|[^\\x00-\\x7f])+$" }],
+  [linkSchema, { type: "string", maxLength: limits.linkLength, pattern: "^([Hh][Tt][Tt][Pp][Ss]?://|view:)" }],
+  [stepSchema, { anyOf: [{ type: "integer", minimum: 1, maximum: limits.steps }, substep] }],
   [freeSettings, { type: "object" }],
   [numbersById, { type: "object", additionalProperties: { type: "number", minimum: 0 } }],
   [settingRange, pair],

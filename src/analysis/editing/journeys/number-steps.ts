@@ -11,26 +11,33 @@ import { updateGuesses } from "#src/analysis/inference/update-guesses.ts";
 import { put, reject } from "#src/core/design/commands/command-result.ts";
 import { edgeCommand } from "#src/core/design/commands/edit-record.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
-import { limits } from "#src/core/design/limits.ts";
+import type { Command, Design, Step } from "#src/core/design/document.ts";
+import { quote } from "#src/core/design/file/validation-error.ts";
+import { limits, overLimit } from "#src/core/design/limits.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { excluding, maxBy } from "#src/core/util/collections.ts";
+import { parseStep, stepRule, wholeStepOf } from "#src/core/design/text/parse-step.ts";
+import { excluding, maxBy, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { asJourney } from "./as-journey.ts";
 
 /** Returns a connection's numbers, also if they still come from a numbered journey. */
-export function edgeStepsOf(design: Design, id: string): readonly number[] {
+export function edgeStepsOf(design: Design, id: string): readonly Step[] {
   return withStoredSteps(design, catalog).edges.get(id)?.steps ?? noSteps;
 }
 
-const noSteps: readonly number[] = [];
+const noSteps: readonly Step[] = [];
 
 /** Sets a connection's numbers, and changes no others. */
-export const setEdgeSteps = edgeCommand<{ readonly steps: readonly number[] }>((design, edge, { steps }) => {
-  const isValid = steps.every((number) => Number.isInteger(number) && number >= 1 && number <= limits.steps);
-  if (!isValid || steps.length > limits.steps) {
-    const expected = `integers from 1 to ${limits.steps}`;
-    return reject({ code: "bad-value", path: ["edges"], message: `Step numbers must be ${expected}.`, expected });
+export const setEdgeSteps = edgeCommand<{ readonly steps: readonly Step[] }>((design, edge, args) => {
+  if (args.steps.length > limits.steps) return reject({ ...overLimit(limits.steps, "steps"), path: ["edges"] });
+  const steps: Step[] = [];
+  for (const typed of args.steps) {
+    const step = parseStep(`${typed}`);
+    if (step === undefined) {
+      const message = `${quote(`${typed}`)} isn't a step.`;
+      return reject({ code: "bad-value", path: ["edges"], message, expected: stepRule });
+    }
+    steps.push(step);
   }
   const numbered = withSteps(design, drawnSteps(design, catalog));
   return succeed({ ...numbered, edges: put(numbered.edges, withEdgeSteps(edge, steps)) });
@@ -38,18 +45,21 @@ export const setEdgeSteps = edgeCommand<{ readonly steps: readonly number[] }>((
 
 /** Gives a connection the number after the highest. */
 export const appendStep = edgeCommand<object>((design, { id }) => {
-  const highest = drawnSteps(design, catalog).at(-1)?.number ?? 0;
+  const highest = wholeStepOf(drawnSteps(design, catalog).at(-1)?.number ?? 0);
   return setEdgeSteps(design, { id, steps: [...edgeStepsOf(design, id), highest + 1] });
 });
 
-/** Removes a connection's numbers. Later steps close the gap, unless another connection has the same number. */
+/** Removes a connection's numbers. Later steps close the gap, unless another connection shares the step. */
 export const skipStep = edgeCommand<object>((design, { id }) => {
   const steps = drawnSteps(design, catalog).map(({ number, edges }) => ({ number, edges: excluding(edges, [id]) }));
-  const freed = steps.filter(({ edges }) => edges.length === 0);
-  const moveUp = ({ number, edges }: DrawnStep): DrawnStep => ({
-    number: number - freed.filter((step) => step.number < number).length,
-    edges,
-  });
+  const wholeSteps = (list: readonly DrawnStep[]): readonly number[] =>
+    unique(list.map(({ number }) => wholeStepOf(number)));
+  const freed = excluding(wholeSteps(steps), wholeSteps(steps.filter(({ edges }) => edges.length > 0)));
+  const moveUp = ({ number, edges }: DrawnStep): DrawnStep => {
+    const whole = wholeStepOf(number);
+    const moved = whole - freed.filter((step) => step < whole).length;
+    return { number: typeof number === "number" ? moved : number.replace(`${whole}`, `${moved}`), edges };
+  };
   return succeed(withSteps(design, steps.map(moveUp)));
 });
 
