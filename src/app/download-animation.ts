@@ -1,10 +1,13 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
+import { layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
+import { moveBox } from "#src/core/design/geometry/box.ts";
+import { iconBoxOf, iconNameSize } from "#src/core/design/geometry/icon-box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { designName } from "#src/core/design/names.ts";
+import { designName, recordName } from "#src/core/design/names.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -34,7 +37,15 @@ export async function downloadAnimation(session: Session): Promise<void> {
   const [x = 0, y = 0, width = 1, height = 1] = /viewBox="([^"]*)"/.exec(svg)?.[1]?.split(" ").map(Number) ?? [];
   const { png } = await rasterize(svg, Math.min(1, Math.sqrt(maxPixels / (width * height))));
   const scene = sceneOf(design, kindDirectory.isContainer);
-  const { nodeBoxes } = scene;
+  // A frame draws the metrics at the bottom of a box, and an icon has them at the bottom of its label.
+  const nodeBoxes = new Map(
+    [...scene.nodeBoxes].map(([id, box]) => {
+      const node = design.nodes.get(id);
+      if (node === undefined || iconBoxOf(node) === undefined) return [id, box];
+      const options = { level: "whole", isSketch: false, nameSize: iconNameSize } as const;
+      return [id, moveBox(layoutIcon(node, { name: recordName(node) }, options).box, box)];
+    }),
+  );
   const { edges } = design;
   const { points, eventLog, traces } = run;
   let reportedStep = -1;

@@ -1,9 +1,8 @@
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { descriptionFont, wrapDescription } from "#src/core/design/geometry/icon-box.ts";
 import { type FittedText, shrinkToFit } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import type { StyleValue } from "#src/core/design/style/style.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import {
   type CaptionSource,
@@ -20,7 +19,6 @@ import {
 } from "./card-layout.ts";
 import { tileSize } from "./tile-shapes.ts";
 
-export const descriptionFont = { size: 13, lineHeight: 16 } as const;
 /** The height of a tile above the name, with its gap. */
 const stackedTileHeight = tileSize + 6;
 
@@ -29,7 +27,6 @@ interface CardText extends CaptionSource {
   readonly description?: string | undefined;
   readonly data?: string | undefined;
   readonly count?: string | undefined;
-  readonly cardStyle?: StyleValue<"cardStyle"> | undefined;
 }
 
 /** Boxes are relative to the card's top left corner. */
@@ -56,7 +53,6 @@ export function cardHeightFor(description: string | undefined, width: number): n
 
 /** Positions the tile and text of a card of any size, for the canvas and for exports. */
 export function layoutCard(card: CardText, size: Size, options: NameOptions): CardContent {
-  if (card.cardStyle === "icon") return layoutIconCard(card, size, options);
   const { level, isSketch } = options;
   const { width, height } = size;
   const columns = columnsOf(options);
@@ -94,7 +90,7 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
   const middle = (isSketch ? height : headerHeight) / 2;
   const top = middle - (tileHeight + textHeight) / 2;
   const text = { x: left, y: top + tileHeight, width: space.width + gained, height: textHeight };
-  const countTop = isStacked ? iconCardInset : text.y + countLine * name.lineHeight;
+  const countTop = isStacked ? stackedCountTop : text.y + countLine * name.lineHeight;
   const count = isCountBeside ? { x: countLeft, y: countTop, width: countWidth, height: name.lineHeight } : null;
   return { isStacked, tile: placeTile(), text, name, description, data, caption, count };
 
@@ -110,39 +106,10 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
 const headerPadding = { whole: 3, medium: 5, small: 1, least: -1, tiny: 2 } as const;
 const countInset = 9;
 const countGap = 1;
+const stackedCountTop = 4;
 
 function countWidthOf({ count = "" }: CardText, { level }: NameOptions): number {
   return count !== "" && hasMetricText(level) ? textWidth(count, cardScales[level].fontSize) : 0;
-}
-
-const iconCardInset = 4;
-/** The height of the bar and the numbers. */
-const metricsHeight = 28;
-
-/** Returns the height that a description adds to an icon card. */
-export function descriptionHeightAt(description: string | undefined, width: number): number {
-  return wrapDescription(description, width - iconCardInset).length * descriptionFont.lineHeight;
-}
-
-/** The icon's size doesn't depend on the name, so that the icons of equal cards line up. */
-function layoutIconCard(card: CardText, { width, height }: Size, options: NameOptions): CardContent {
-  const available = height - 2 * iconCardInset - (options.isSketch ? 0 : metricsHeight);
-  const rest = available - descriptionHeightAt(card.description, width);
-  const side = Math.round(Math.min(width - 2 * iconCardInset, Math.max(available / 4, 0.58 * rest, rest - 50)));
-  const space = { width: width - iconCardInset, height: available - side, spareWidth: 0 };
-  const { name, description, data, usedHeight } = fitText(card, space, options);
-  const countBox = { x: (width + side) / 2 + countGap, y: iconCardInset, height: name.lineHeight };
-  const countWidth = countWidthOf(card, options);
-  return {
-    isStacked: true,
-    tile: { x: (width - side) / 2, y: iconCardInset, width: side, height: side },
-    text: { x: iconCardInset / 2, y: 2 * iconCardInset + side, width: space.width, height: usedHeight },
-    name,
-    description,
-    data,
-    caption: "",
-    count: countWidth === 0 ? null : { ...countBox, width: countWidth },
-  };
 }
 
 /** The name gives up one line for a description and the data, which shrink if the rest of the card is too small. */
@@ -179,8 +146,4 @@ function fitData(text: string, largestSize: number, space: Size): FittedText {
   const fontSize = Math.min(largestSize, Math.floor((2 * space.width) / textWidth(text, 1)) / 2, space.height - 2);
   if (fontSize < minDataFontSize) return shrinkToFit(text, { size: minDataFontSize + 1 }, space);
   return { lines: [text], fontSize, lineHeight: Math.min(largestSize + 3, space.height) };
-}
-
-function wrapDescription(text: string | undefined, width: number): readonly string[] {
-  return text === undefined ? [] : wrapText(text, descriptionFont, width).flatMap((paragraph) => paragraph.lines);
 }

@@ -79,10 +79,10 @@ const tagWidthStep = 8;
 const tagHeights = { whole: 20, medium: 24, small: 28, least: 30, tiny: 30 } as const;
 
 /** @param isContained True for a card in a container, whose title can be right above it. */
-export function tagShapeOf({ text }: TagAppearance, level: NodeDetailLevel, isContained: boolean): TagShape {
+export function tagShapeOf({ text }: TagAppearance, level: NodeDetailLevel, isContained: boolean, drop = 0): TagShape {
   const { fontSize } = cardScales[level];
   const width = tagWidthStep * Math.ceil((textWidth(text, fontSize, 600) + 0.6 * fontSize) / tagWidthStep);
   // The numbers of a tiny card hang below it.
-  const below = level === "tiny" ? 12 : 0;
+  const below = drop + (level === "tiny" ? 12 : 0);
   return { width, height: tagHeights[level], ...(isContained && { below }) };
 }

@@ -1,13 +1,9 @@
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type ArrowTip, arrowSize, type HeadShape, headLength, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
-import type { BoxesById } from "#src/core/design/geometry/box.ts";
-import {
-  type CardDecorations,
-  endBeforeCard,
-  extendToIcon,
-  noDecorations,
-} from "#src/core/design/geometry/card-decorations.ts";
+import { type BoxesById, moveBox } from "#src/core/design/geometry/box.ts";
+import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
+import { endAtLabel } from "#src/core/design/geometry/icon-box.ts";
 import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
 import type { Style, StyleValue } from "#src/core/design/style/style.ts";
 import type { EdgeState } from "./edge-appearance.ts";
@@ -107,15 +103,19 @@ export function shaftOf(points: Polyline, { heads, headShape, width }: LineAppea
   return trim(heads === "both" ? trim(points.toReversed()).toReversed() : points);
 }
 
-/** Keeps a connection's arrowheads clear of the stacks and tags of its cards, and closes the gaps to bare icons. */
+/** Keeps a connection's arrowheads clear of the stacks and tags of its cards, and of the labels of its icons. */
 export function visiblePoints(
   { source, target, heads }: DesignEdge,
   points: Polyline,
   cards: BoxesById,
   [atSource = noDecorations, atTarget = noDecorations]: readonly (CardDecorations | undefined)[],
 ): Polyline {
-  const started = atSource.icon ? extendToIcon(points.toReversed(), cards.get(source), atSource).toReversed() : points;
-  const whole = extendToIcon(started, cards.get(target), atTarget);
+  const stopAtLabel = (line: Polyline, id: string, { label }: CardDecorations): Polyline => {
+    const card = cards.get(id);
+    return label && card ? endAtLabel(line, moveBox(label, card)) : line;
+  };
+  const started = atSource.label ? stopAtLabel(points.toReversed(), source, atSource).toReversed() : points;
+  const whole = stopAtLabel(started, target, atTarget);
   const line = heads === "none" ? whole : endBeforeCard(whole, cards.get(target), atTarget);
   return heads === "both" ? endBeforeCard(line.toReversed(), cards.get(source), atSource).toReversed() : line;
 }

@@ -8,6 +8,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { EdgeEnds, StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import { groupBy } from "#src/core/util/collections.ts";
@@ -25,6 +26,7 @@ export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds
   return Array.from(edges.values(), (edge) => ({
     style: drawnStyleOf(design.shown?.main ?? design, catalog, edge.id),
     shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
+    icons: { source: iconBoxOf(nodes.get(edge.source)), target: iconBoxOf(nodes.get(edge.target)) },
     ...edge,
   }));
 }

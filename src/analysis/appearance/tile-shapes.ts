@@ -29,6 +29,12 @@ interface TileShape {
 
 const middle = { x: 17, y: 17 };
 
+/** Lines end at any point of a large icon's sides, so it's square whatever its category. */
+export const squareTile: TileShape = {
+  outline: "M3 0h28a3 3 0 0 1 3 3v28a3 3 0 0 1-3 3H3a3 3 0 0 1-3-3V3a3 3 0 0 1 3-3Z",
+  center: middle,
+};
+
 /** Some tints look alike to people with color blindness, so each category must have its own shape. */
 export const tileShapes: Readonly<Record<CardCategory, TileShape>> = {
   traffic: { outline: "M17 .5a16.5 16.5 0 1 0 0 33a16.5 16.5 0 1 0 0-33Z", center: middle },

@@ -1,10 +1,10 @@
 import { useCallback } from "react";
-import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
 import { visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { type Box, containsBox, containsPoint, translate } from "#src/core/design/geometry/box.ts";
+import { type Box, containsBox, containsPoint, moveBox } from "#src/core/design/geometry/box.ts";
 import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import type { Selection } from "#src/editor/session/undo-history.ts";
@@ -55,9 +55,8 @@ function membersOfHiddenGroup(design: Design, id: string): readonly string[] {
 
 /** A card in the Icon style has an invisible margin. */
 function visibleBoxOf(design: Design, id: string, box: Box): Box {
-  const node = design.nodes.get(id);
-  const icon = node && bareIconBox(node);
-  return icon === undefined ? box : { ...icon, ...translate(icon, box) };
+  const icon = iconBoxOf(design.nodes.get(id));
+  return icon === undefined ? box : moveBox(icon, box);
 }
 
 /**

@@ -1,6 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-styles.ts";
 import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
+import { cardStyleOf } from "#src/core/design/style/card-style.ts";
 import { type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
 import { type Style, type StyleKey, type StyleValue, styleValues } from "#src/core/design/style/style.ts";
 import { capitalize } from "#src/core/util/format.ts";
@@ -81,6 +83,22 @@ export function styleSelection(session: Session, key: StyleKey, option: StyleOpt
   });
 }
 
+function iconStyleAction(session: Session): Action {
+  const isOn = (): boolean => cardStyleOf(session.getDiagram(), kindDirectory.isContainer) === "icon";
+  return {
+    id: "icon-style",
+    name: "Show components as icons",
+    group: "edit",
+    keywords: ["card style", "cloud diagram", "aws"],
+    disabledReason: requireEditable,
+    isOn,
+    run: () => {
+      const cardStyle = isOn() ? "card" : "icon";
+      session.runOrNotify(`Show components as ${cardStyle}s`, setDesignCardStyle, { cardStyle });
+    },
+  };
+}
+
 /** Returns one action for each value of each style property. Running an action that's on restores the default. */
 export function styleActions(session: Session): readonly Action[] {
   function createAction(key: StyleKey, option: StyleOption): Action {
@@ -101,5 +119,6 @@ export function styleActions(session: Session): readonly Action[] {
     ...[...styleTitles.keys()].flatMap((key) => styleValues[key].map((value) => createAction(key, value))),
     createAction("color", null),
     createAction("dash", null),
+    iconStyleAction(session),
   ];
 }

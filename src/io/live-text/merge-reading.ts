@@ -26,7 +26,7 @@ import { fromFacts, guessKeyOf, toFacts } from "../text-syntax/declarations/reco
 import { Draft } from "../text-syntax/design-draft.ts";
 import { moveIntoGroups } from "../text-syntax/move-into-groups.ts";
 import { withFormerKind } from "../text-syntax/plan-node.ts";
-import { positionNewNodes } from "../text-syntax/plan-text.ts";
+import { positionNewNodes, styleNewNodes } from "../text-syntax/plan-text.ts";
 import { onlyIn } from "./compare-text.ts";
 import { mergeEntities } from "./merge-entities.ts";
 import { findDisplaced, rejoinGroups } from "./restore-items.ts";
@@ -88,6 +88,7 @@ export const mergeReading: Command<MergeArgs> = (original, args) => {
   // A file's lines come and go with Git branches, and the old layout must still be there afterward.
   const canRearrange = !isLiteral || pruned.value.nodes.size === 0;
   if (canRearrange && outgrowsLayout(pruned.value, added.size)) {
+    styleNewNodes(draft);
     for (const [id, item] of draft.nodes) draft.nodes.set(id, omit(item, "position"));
     for (const entry of withLayout(draft.design).nodes) draft.nodes.set(...entry);
   } else {

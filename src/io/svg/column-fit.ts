@@ -1,6 +1,9 @@
 import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { cardScales, detailLevelAt, detailLevels, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { iconNameSizes, largestNameSize } from "#src/analysis/appearance/icon-layout.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
+import { iconNameSize } from "#src/core/design/geometry/icon-box.ts";
+import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { DrawnCard } from "./draw-tile.ts";
 
@@ -13,6 +16,15 @@ const columnWidth = 770;
  */
 export function columnZoomOf({ width }: Size, isSketch: boolean): number {
   return clamp(columnWidth / width, cardScales[isSketch ? "least" : "medium"].minZoom, 1);
+}
+
+/** A name is 10 px in a column at this fraction of the diagram's width, with margins and labels that stick out. */
+const legibleNameFraction = 10 / 750;
+
+/** Returns the one font size of all icons' names: as large as the column or the level needs, if there's space. */
+export function iconNameSizeOf(scene: Scene, level: NodeDetailLevel, fitsColumn: boolean): number {
+  const wanted = fitsColumn ? Math.ceil(legibleNameFraction * scene.bounds.width) : iconNameSizes[level];
+  return wanted <= iconNameSize ? iconNameSize : Math.min(wanted, largestNameSize(scene));
 }
 
 /** Returns the level, up to that of `zoom`, at which a card has the largest name and loses none of its other text. */

@@ -4,12 +4,13 @@ import { type CardIcon, riskIcons } from "#src/analysis/appearance/card-icons.ts
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { NumberRow } from "#src/analysis/appearance/card-numbers.ts";
 import { type CardTone, describeStatus, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
+import { hasFill, type IconLayout } from "#src/analysis/appearance/icon-layout.ts";
 import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
-import { type Box, bottomOf, expandBox, rightOf } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
@@ -17,7 +18,8 @@ import type { Severity } from "#src/core/results/finding.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawBars, drawNumbers, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
-import { type DrawnCard, drawBareLogo, drawTile } from "./draw-tile.ts";
+import { drawIconCard } from "./draw-icon-card.ts";
+import { type DrawnCard, drawTile } from "./draw-tile.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { baselineAt, escapeXml, num, svgPill, svgRect, svgText, type TextStyle } from "./svg-text.ts";
 
@@ -26,6 +28,8 @@ interface CardOptions {
   readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
   readonly keepsIcon: boolean;
+  /** Set for the icon style. */
+  readonly icon: IconLayout | undefined;
   readonly rows: readonly NumberRow[];
   readonly severity: Severity | null;
   /** The box of the status tag, if the card has one. */
@@ -40,23 +44,27 @@ const radius = 10;
 export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
   const { node, card, group } = drawn;
   if (isOutlinedShape(node)) return marksToSvg(shapeMarks(node, box, palette, options.textSide));
-  const { level, severity, journeyRole } = options;
+  const { level, severity, journeyRole, icon } = options;
   const isSketch = (options.isSketch && group === undefined) || isShape(node);
-  const isIcon = node.cardStyle === "icon" && group === undefined;
   const tone = toneOf(card);
-  const isBare = isIcon && tone === "plain" && card.color === undefined && journeyRole !== "on-path";
   const paint = paintOf(card, tone, palette);
   const { inks } = paint;
   const numbers = [card.throughput, card.status].map((metric) => metric !== null && formatCardMetric(metric));
   const title = joinNonEmpty([card.name, card.caption, card.zones, ...numbers, ...describeStatus(card)], ", ");
-  const hasSheets = hasMetricText(level) && !isIcon && (group !== undefined || !card.isAnalyzed);
+  const hasSheets = hasMetricText(level) && !icon && (group !== undefined || !card.isAnalyzed);
+  // The label of an icon has the fill and the metrics of a card.
+  const face = icon ? moveBox(icon.box, box) : box;
+  const corner = icon ? moveBox(icon.icon, box) : box;
+  const hasFace = !icon || (hasFill(card) && face.height > 0);
   return [
     `<g><title>${escapeXml(title)}</title>`,
     hasSheets ? drawSheets(box, card, palette) : "",
-    isBare ? "" : drawFace(box, paint, card, journeyRole, palette),
-    drawHeader(box, drawn, { ...options, isSketch }, inks),
-    isSketch ? "" : drawBody(box, drawn, level, inks) + drawNumbers(box, options.rows, level, paint, inks),
-    severity === null ? "" : drawRiskIcon({ x: rightOf(box) - 9, y: box.y - 7 }, severity, palette),
+    hasFace ? drawFace(face, paint, card, journeyRole, palette) : "",
+    icon
+      ? drawIconCard(box, drawn, icon, { level, ring: ringOf(card, paint, journeyRole, palette), palette, inks })
+      : drawHeader(box, drawn, { ...options, isSketch }, inks),
+    isSketch ? "" : drawBody(face, drawn, level, inks) + drawNumbers(face, options.rows, level, paint, inks),
+    severity === null ? "" : drawRiskIcon({ x: rightOf(corner) - 9, y: corner.y - 7 }, severity, palette),
     options.tag === undefined ? "" : drawTag(options.tag, card, level, palette),
     "</g>",
   ].join("");
@@ -98,6 +106,18 @@ function paintOf(card: CardAppearance, tone: CardTone, palette: DiagramPalette):
     default:
       return plain;
   }
+}
+
+/** Returns the color of the ring around an icon, if it has one. */
+function ringOf(
+  card: CardAppearance,
+  { ring }: CardPaint,
+  role: CardOptions["journeyRole"],
+  palette: DiagramPalette,
+): string | null {
+  if (card.state === "down") return palette.over;
+  if (ring === null && role === "on-path") return palette.brand;
+  return ring ?? (hasFill(card) ? cardColors(card, palette).accent : null);
 }
 
 /** The distance from the bottom of a card to its bar, as in the card's CSS. */
@@ -161,8 +181,7 @@ function drawFace(
 function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
   const { card, node, group } = drawn;
   // A collapsed group lists its contents below a header of the default size.
-  const cardStyle = group ? undefined : node.cardStyle;
-  const content = layoutCard({ ...card, description: node.description, cardStyle }, group ? nodeSize : box, options);
+  const content = layoutCard({ ...card, description: node.description }, group ? nodeSize : box, options);
   const { isStacked, tile, text, name, description, data, count } = content;
   const x = box.x + text.x + (isStacked ? text.width / 2 : 0);
   let top = box.y + text.y;
@@ -175,12 +194,8 @@ function drawHeader(box: Box, drawn: DrawnCard, options: CardOptions, palette: D
   };
   const nameStyle = { size: name.fontSize, ink: palette.ink, isStrong: true, isRightToLeft: isRightToLeft(card.name) };
   const muted = { size: cardScales[options.level].fontSize, ink: palette.muted };
-  const drawIconAt = (left: number, y: number, size: number): string =>
-    cardStyle === "icon" && drawn.logo !== null
-      ? drawBareLogo(left, y, size, drawn.logo, palette)
-      : drawTile(left, y, size, drawn, palette);
   const header = [
-    tile === null ? "" : drawIconAt(box.x + tile.x, box.y + tile.y, tile.width),
+    tile === null ? "" : drawTile(box.x + tile.x, box.y + tile.y, tile.width, drawn, palette),
     ...name.lines.map((line) => drawLine(line, name.lineHeight, nameStyle)),
     ...description.lines.map((line) =>
       drawLine(line, description.lineHeight, { ...muted, size: description.fontSize }),

@@ -3,8 +3,16 @@ import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts
 import { toneOf } from "#src/analysis/appearance/card-status.ts";
 import type { GroupAppearance } from "#src/analysis/appearance/group-appearance.ts";
 import { categoryColors, type DiagramPalette } from "#src/analysis/appearance/palette.ts";
-import { bareTile, glyphSize, logoSize, tileShapes, tileSize } from "#src/analysis/appearance/tile-shapes.ts";
+import {
+  bareTile,
+  glyphSize,
+  logoSize,
+  squareTile,
+  tileShapes,
+  tileSize,
+} from "#src/analysis/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Logo } from "../logos/find-logo.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -23,7 +31,7 @@ export interface DrawnCard {
 /** Draws the category's shape with the product logo or the type's glyph, as `ComponentTile` does. */
 export function drawTile(x: number, y: number, size: number, drawn: DrawnCard, palette: DiagramPalette): string {
   const { node, card, logo } = drawn;
-  const { outline, rim, center } = tileShapes[card.category];
+  const { outline, rim, center } = iconBoxOf(node) ? squareTile : tileShapes[card.category];
   const { fill, line, ink } = tileColors(drawn, palette);
   const contentSize = logo === null ? glyphSize : logoSize;
   const corner = `translate(${num(center.x - contentSize / 2)} ${num(center.y - contentSize / 2)})`;

@@ -1,7 +1,9 @@
 import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts";
 import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
+import { iconBoxOf, iconNameSize } from "#src/core/design/geometry/icon-box.ts";
 import type { DrawnCard } from "./draw-tile.ts";
 
 interface PrintOptions {
@@ -15,7 +17,9 @@ interface PrintOptions {
 export function printedCard({ card, node }: DrawnCard, size: Size, options: PrintOptions): CardAppearance {
   if (!card.data) return card;
   const { level, isSketch, minFontSize } = options;
-  const text = { ...card, description: node.description, cardStyle: node.cardStyle };
-  const { data } = layoutCard(text, size, { level, isSketch, keepsIcon: false });
+  const text = { ...card, description: node.description };
+  const { data } = iconBoxOf(node)
+    ? layoutIcon(node, card, { level, isSketch, nameSize: iconNameSize })
+    : layoutCard(text, size, { level, isSketch, keepsIcon: false });
   return data.fontSize < minFontSize ? { ...card, data: "" } : card;
 }

@@ -1,8 +1,8 @@
-import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { hasOwnAlert, tagAppearance, tagShapeOf } from "#src/analysis/appearance/card-status.ts";
 import { edgeStepNumbers } from "#src/analysis/appearance/drawn-steps.ts";
 import { groupStep } from "#src/analysis/appearance/group-appearance.ts";
+import { type IconLayout, labelOverhang, layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { arrowMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
 import { layoutShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
@@ -28,17 +28,18 @@ import {
 } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { drawnNodeOf, isShapeAnnotation } from "#src/core/design/style/shape-annotations.ts";
-import { isShape } from "#src/core/design/style/shapes.ts";
+import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { printOutgoingDesign } from "../outgoing-design.ts";
-import { columnLevelOf, columnZoomOf } from "./column-fit.ts";
+import { columnLevelOf, columnZoomOf, iconNameSizeOf } from "./column-fit.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, drawEnlargedNote } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
@@ -195,6 +196,7 @@ export function drawDiagram(
   const edges = Array.from(groups.design.edges.values(), (edge) => appearance.drawnEdge(edge, textScale, !isOverview));
   const annotationBoxes = scene.annotations.map(({ annotation, box }) => [annotation.id, box] as const);
   const printOptions = { level, isSketch, minFontSize: minFontSize / zoom };
+  const nameSize = iconNameSizeOf(scene, level, fitsColumn);
   const cards = [...scene.nodeBoxes, ...annotationBoxes].flatMap(([id, box]) => {
     const node = drawnNodeOf(scene.design, id);
     const kind = node && catalog.get(node.kind);
@@ -203,12 +205,15 @@ export function drawDiagram(
     const ids = [id, ...idsOf(groups.members.get(id) ?? [])];
     const step = edgeStepNumbers(design, catalog).size > 0 ? undefined : groupStep(journey?.path, ids);
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
+    const card = options.hasCaptions ? printedCard(drawn, box, printOptions) : drawn.card;
+    const icon = iconBoxOf(node) && layoutIcon(node, card, { level, isSketch: isSketch || isShape(node), nameSize });
     return [
       {
         ...drawn,
-        card: options.hasCaptions ? printedCard(drawn, box, printOptions) : drawn.card,
+        card,
+        icon,
         box,
-        level: fitsColumn && isSketch ? columnLevelOf(drawn, box, zoom) : level,
+        level: fitsColumn && isSketch && !icon ? columnLevelOf(drawn, box, zoom) : level,
         severity: hasOwnAlert(drawn.card) ? null : severityOf(id),
         step,
         isOnPath,
@@ -216,12 +221,7 @@ export function drawDiagram(
       },
     ];
   });
-  const decorations = new Map(
-    cards.map((drawn) => {
-      const icon = isSketch && drawn.card.state === "ok" ? bareIconBox(drawn.node) : undefined;
-      return [drawn.node.id, { ...cardDecorations(drawn, drawn.step !== undefined, drawn.level), icon }];
-    }),
-  );
+  const decorations = new Map(cards.map((drawn) => [drawn.node.id, cardDecorations(drawn)]));
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
   const outsideCounts = cards.flatMap(({ node, box }) => {
     const count = outsideEndsOf(scene.design).get(node.id)?.length;
@@ -233,7 +233,7 @@ export function drawDiagram(
   ];
   const enlarged = enlargeNotes(scene, lines, fitsColumn ? textScale : 1);
   const shapeTexts = cards.flatMap(({ node, box }) =>
-    isShape(node) ? layoutShapeText(node, box, scene.backdrops.get(node.id)?.textSide).area : [],
+    isOutlinedShape(node) ? layoutShapeText(node, box, scene.backdrops.get(node.id)?.textSide).area : [],
   );
   const changeOptions = { isContainer, isExpanded: options.isExpanded === true, isSelection: !!options.selection };
   const changed = options.changes && layoutChanges(design, scene, options.changes, changeOptions);
@@ -275,7 +275,7 @@ export function drawDiagram(
     const textSide = scene.backdrops.get(node.id)?.textSide;
     const decoration = decorationsOf(node.id);
     const tag = decoration.tag && tagBox(box, decoration.tag, decoration);
-    const cardSvg = drawCard(box, drawn, { ...cardOptions, textSide, tag }, palette);
+    const cardSvg = drawCard(box, drawn, { ...cardOptions, textSide, tag, icon: drawn.icon }, palette);
     const anchor = isShape(node) ? undefined : options.anchors?.get(node.id);
     const label = `${card.name} ${card.bar === null ? (tagAppearance(card)?.text ?? "") : card.status?.value}`.trim();
     return [
@@ -349,13 +349,22 @@ export function drawDiagram(
   };
 }
 
-function cardDecorations({ card, node, group }: DrawnCard, hasStep: boolean, level: NodeDetailLevel): CardDecorations {
-  const hasSheets = card.state !== "down" && (group !== undefined || !card.isAnalyzed);
+interface PlacedCard extends DrawnCard {
+  readonly box: Box;
+  readonly level: NodeDetailLevel;
+  readonly icon: IconLayout | undefined;
+  readonly step: JourneyStep | undefined;
+}
+
+function cardDecorations({ card, node, group, box, level, icon, step }: PlacedCard): CardDecorations {
+  const hasSheets = card.state !== "down" && !icon && (group !== undefined || !card.isAnalyzed);
+  const drop = icon && labelOverhang(icon, box.height);
   const tag = tagAppearance(card);
   return {
     sheets: hasSheets ? sheetCount(card.machineCount) : 0,
-    hasStep,
-    tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined),
+    hasStep: step !== undefined,
+    label: icon?.box,
+    tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined, drop),
     ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
   };
 }

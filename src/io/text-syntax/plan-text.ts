@@ -6,6 +6,7 @@ import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
+import { inDesignStyle } from "#src/core/design/style/card-style.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { reusesPath } from "./connect-hops.ts";
@@ -196,8 +197,18 @@ function warnAboutRates({ nodes }: ParsedText, ids: readonly string[], draft: Dr
   }
 }
 
+/** Gives the nodes that a draft adds the style of its design. Their size decides where they fit. */
+export function styleNewNodes({ before, nodes }: Draft): void {
+  for (const node of [...nodes.values()]) {
+    if (before.nodes.has(node.id) || node.position !== undefined) continue;
+    const styled = inDesignStyle(before, node, kindDirectory.isContainer);
+    if (styled !== node) nodes.set(node.id, styled);
+  }
+}
+
 export function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { center, viewport }: PlacementArea): void {
   if (added.size === 0) return;
+  styleNewNodes(draft);
   const { positions, sizes } = placeNewNodes(draft.design, added, {
     isContainer: kindDirectory.isContainer,
     isAsync: createAsyncCheck(draft),

@@ -1,13 +1,25 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { applyEach, type CommandResult, mapRecords } from "#src/core/design/commands/command-result.ts";
-import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
+import { applyEach, type CommandResult, mapRecords, omit } from "#src/core/design/commands/command-result.ts";
+import { setStyle } from "#src/core/design/commands/style-commands.ts";
+import type { Annotation, Command, Design, DesignNode } from "#src/core/design/document.ts";
 import { translate } from "#src/core/design/geometry/box.ts";
 import { iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { styledComponents } from "#src/core/design/style/card-style.ts";
+import { cardStyleField, type StyleValue } from "#src/core/design/style/style.ts";
+import { ascending, idsOf } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { defaultCardSize, resizeItem } from "./resize-item.ts";
 
 const hasIconStyle = (node: DesignNode | undefined): boolean => node?.cardStyle === "icon";
+
+/** Sets the style of every component, and of those that are added later. */
+export const setDesignCardStyle: Command<{ readonly cardStyle: StyleValue<"cardStyle"> }> = (design, { cardStyle }) => {
+  const ids = idsOf(styledComponents(design, kindDirectory.isContainer));
+  const withSetting = { ...omit(design, "cardStyle"), ...cardStyleField(cardStyle) };
+  const style = { cardStyle: cardStyle === "icon" ? cardStyle : null };
+  const styled = setStyle(withSetting, { ids, style, kinds: kindDirectory });
+  return styled.ok ? fitCardStyles(design, styled.value) : styled;
+};
 
 /** Gives each card whose style an edit changed the default size of that style. */
 export function fitCardStyles(before: Design, after: Design): CommandResult {

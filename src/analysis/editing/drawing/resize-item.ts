@@ -1,5 +1,5 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { cardHeightFor, descriptionHeightAt } from "#src/analysis/appearance/card-content.ts";
+import { cardHeightFor } from "#src/analysis/appearance/card-content.ts";
 import { fitsShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
 import {
   type CommandResult,
@@ -13,6 +13,7 @@ import { resizeContainer } from "#src/core/design/commands/resize-container.ts";
 import { growAncestors, resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import { type Box, type Size, translate } from "#src/core/design/geometry/box.ts";
+import { descriptionHeightAt } from "#src/core/design/geometry/icon-box.ts";
 import { iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";

@@ -7,6 +7,7 @@ import { autoSizeRule } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { listedCalls, mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
+import { inDesignStyle } from "../style/card-style.ts";
 import type { CommandResult } from "./command-result.ts";
 import { applyEach, put, rejectUnknownId } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
@@ -21,7 +22,9 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
   { edit, kinds },
 ) => {
   const steps: readonly ((changed: Design) => CommandResult)[] = [
-    ...(edit.newNodes ?? []).map((node) => (changed: Design) => addNode(changed, { node, kinds })),
+    ...(edit.newNodes ?? []).map(
+      (node) => (changed: Design) => addNode(changed, { node: inDesignStyle(design, node, kinds.isContainer), kinds }),
+    ),
     ...(edit.newEdges ?? []).map((edge) => (changed: Design) => addEdge(changed, { edge })),
     ...Object.entries(edit.edgeTargets ?? {}).map(
       ([id, target]) =>

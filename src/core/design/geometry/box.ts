@@ -59,6 +59,10 @@ export function translate(point: Position, offset: Position): Position {
   return { x: point.x + offset.x, y: point.y + offset.y };
 }
 
+export function moveBox({ x, y, width, height }: Box, offset: Position): Box {
+  return { x: x + offset.x, y: y + offset.y, width, height };
+}
+
 export function offsetBetween(from: Position, to: Position): Position {
   return { x: to.x - from.x, y: to.y - from.y };
 }

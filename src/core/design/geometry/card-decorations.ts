@@ -1,6 +1,6 @@
 import type { Position } from "../document.ts";
 import { shortenEnd, tipOf } from "./arrow-heads.ts";
-import { type Box, bottomOf, overlaps, rightOf, type Size } from "./box.ts";
+import { type Box, bottomOf, moveBox, overlaps, rightOf, type Size } from "./box.ts";
 
 /** The size of a status tag, which is centered above its card. */
 export interface TagShape extends Size {
@@ -18,8 +18,8 @@ export interface CardDecorations {
   readonly tag?: TagShape | undefined;
   /** The font size of a compact card, which scales its step badge. Omitted for a full card. */
   readonly compactFontSize?: number;
-  /** The icon of a card without a face, relative to the card. Lines continue to it. */
-  readonly icon?: Box | undefined;
+  /** The name and metrics of an icon, relative to its node. */
+  readonly label?: Box | undefined;
 }
 
 export const noDecorations: CardDecorations = { sheets: 0, hasStep: false };
@@ -53,6 +53,7 @@ export function decorationBoxes(card: Box, decorations: CardDecorations): readon
   const { x, y, width, height } = card;
   const em = compactFontSize ?? 13;
   const boxes: Box[] = tag === undefined ? [] : [tagBox(card, tag, decorations)];
+  if (decorations.label !== undefined) boxes.push(moveBox(decorations.label, card));
   if (em >= minimalFontSize) {
     if (hasStep) boxes.push({ x: x + 5 - 1.6 * em, y: y - 8, width: 1.6 * em, height: 1.16 * em });
     return boxes;
@@ -62,22 +63,6 @@ export function decorationBoxes(card: Box, decorations: CardDecorations): readon
   if (sheets > 0) boxes.push({ x: x + stack, y: y - stack, width, height });
   if (hasStep) boxes.push({ x: x + 6, y: y - rise, width: 1.9 * em, height: rise });
   return boxes;
-}
-
-/** Extends a route from a card's left or right side to its icon, if the last segment points at the icon. */
-export function extendToIcon(
-  points: readonly Position[],
-  card: Box | undefined,
-  { icon }: CardDecorations,
-): readonly Position[] {
-  const [before, end] = [points.at(-2), points.at(-1)];
-  if (!icon || !card || !before || !end || before.x === end.x) return points;
-  const isRightward = end.x > before.x;
-  const isAtSide = Math.abs(end.x - (isRightward ? card.x : rightOf(card))) < 1;
-  const x = card.x + (isRightward ? icon.x : rightOf(icon));
-  const y = end.y + ((x - end.x) * (end.y - before.y)) / (end.x - before.x);
-  const hitsIcon = y >= card.y + icon.y && y <= card.y + bottomOf(icon);
-  return isAtSide && hitsIcon ? [...points.slice(0, -1), { x, y }] : points;
 }
 
 /** Ends a route just short of its target card, so that no sheet or tag hides the arrowhead. */
@@ -91,7 +76,7 @@ export function endBeforeCard(
   const contact = { x: tip.x - arrowRadius, y: tip.y - 1, width: 2 * arrowRadius, height: 2 };
   const radians = (tip.degrees * Math.PI) / 180;
   const [dx, dy] = [Math.cos(radians), Math.sin(radians)];
-  const depths = decorationBoxes(card, decorations)
+  const depths = decorationBoxes(card, { ...decorations, label: undefined })
     .filter((box) => overlaps(box, contact))
     .map((box) => {
       // The distances back to the sides through which the line can enter the box.

@@ -3,7 +3,7 @@ import type { Position } from "../document.ts";
 import { insideTestOf } from "../style/shape-outline.ts";
 import type { Shape, Side } from "../style/style.ts";
 import { type Box, centerOf, distanceBetween, type LineSegment, midpointOf, offsetBetween } from "./box.ts";
-import { outward, type SidedEdge } from "./edge-ports.ts";
+import { outward, type SidedEdge, visibleBoxOf } from "./edge-ports.ts";
 import { directionOf, moveAlong } from "./polyline.ts";
 
 /** A straight or curved line. */
@@ -58,7 +58,10 @@ function anchorOf(box: Box, other: Position, shape: Shape = "rectangle"): Positi
  * Routes a straight or curved line between two outlines, ignoring obstacles.
  * @param lane Sets apart the lines that join the same boxes. It's 0 for a single line, and positive to the right.
  */
-export function directLine({ edge, source, target }: SidedEdge, lane: number): DirectLine {
+export function directLine(sided: SidedEdge, lane: number): DirectLine {
+  const { edge } = sided;
+  const source = visibleBoxOf(sided, "source");
+  const target = visibleBoxOf(sided, "target");
   const { sourceSide, targetSide, shapes } = edge;
   const far = anchorOf(target, centerOf(source), shapes?.target);
   const near = anchorOf(source, far, shapes?.source);

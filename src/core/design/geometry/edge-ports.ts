@@ -2,7 +2,7 @@ import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Color, LineStyle, Shape, Side } from "../style/style.ts";
-import { type Box, type BoxesById, bottomOf, centerOf, pointBox, rightOf } from "./box.ts";
+import { type Box, type BoxesById, bottomOf, centerOf, moveBox, pointBox, rightOf } from "./box.ts";
 import { nearestBorder } from "./nearest-border.ts";
 
 /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
@@ -17,6 +17,8 @@ export interface EdgeEnds extends LineStyle {
   readonly style?: StrokeStyle;
   readonly color?: Color;
   readonly shapes?: { readonly [End in EdgeEnd]?: Shape | undefined } | undefined;
+  /** The icon within the box at each end, if that's all that is visible of it. The edge ends at the icon. */
+  readonly icons?: { readonly [End in EdgeEnd]?: Box | undefined } | undefined;
 }
 
 export type EdgeEnd = "source" | "target";
@@ -139,7 +141,7 @@ export function edgePorts(
       const offsets = members.map((member) => offsetOf(member, side));
       const toward = offsets.includes(0) ? 0 : ((end === "source" ? 1 : -1) * sum(offsets)) / offsets.length;
       const isPointed = (sided.edge.shapes?.[end] ?? "rectangle") !== "rectangle";
-      const port = { box: sided[end], side, isPointed, toward, siblings, at: 0, isFixed: false };
+      const port = { box: portBoxOf(sided, end, side), side, isPointed, toward, siblings, at: 0, isFixed: false };
       siblings.push(port);
       return port;
     };
@@ -208,8 +210,24 @@ function spreadPorts(ports: Port[]): void {
 }
 
 /** Returns how far an edge's target is from being directly opposite its source. */
-export function offsetOf({ source, target, from }: SidedEdge, side = from): number {
-  return sideCenter(target, side) - sideCenter(source, side);
+export function offsetOf(sided: SidedEdge, side = sided.from): number {
+  return sideCenter(visibleBoxOf(sided, "target"), side) - sideCenter(visibleBoxOf(sided, "source"), side);
+}
+
+/** Returns the box that an edge visibly ends at. */
+export function visibleBoxOf(sided: SidedEdge, end: EdgeEnd): Box {
+  const icon = sided.edge.icons?.[end];
+  return icon === undefined ? sided[end] : moveBox(icon, sided[end]);
+}
+
+/** Narrows the box at one end to the part of a side from which the edge can continue straight to the icon. */
+function portBoxOf(sided: SidedEdge, end: EdgeEnd, side: Side): Box {
+  const box = sided[end];
+  const visible = visibleBoxOf(sided, end);
+  if (visible === box) return box;
+  return exitAxisOf(side) === "x"
+    ? { ...visible, x: box.x, width: box.width }
+    : { ...visible, y: box.y, height: box.height };
 }
 
 function sideCenter(box: Box, side: Side): number {

@@ -1,7 +1,7 @@
 import { getOrCreate, groupBy, maxBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Position } from "../document.ts";
-import type { LineStyle, Shape, Side } from "../style/style.ts";
+import type { LineStyle } from "../style/style.ts";
 import {
   type Box,
   type BoxesById,
@@ -27,6 +27,7 @@ import {
   type SidedEdge,
   type StrokeStyle,
   type Trunk,
+  visibleBoxOf,
 } from "./edge-ports.ts";
 import { findBranches, findTrunks, fromSharedEnd } from "./edge-trunks.ts";
 import type { DraftRoute } from "./movable-segments.ts";
@@ -81,10 +82,10 @@ export function routeEdges(
   const level = all.filter((sided) => !isElbow(sided) && offsetOf(sided) === 0);
   const drafts = draftElbows(elbows, trunks, edgePorts([...level, ...elbows], trunks), obstacles);
   if (!isPreview) separateLanes([...drafts.values()], obstacles);
-  for (const { edge, source, target, from, to } of elbows) {
-    const { points } = required(drafts.get(edge.id), "a route");
-    if (edge.shapes?.source) extendToOutline(points, 0, source, from, edge.shapes.source);
-    if (edge.shapes?.target) extendToOutline(points, points.length - 1, target, to, edge.shapes.target);
+  for (const sided of elbows) {
+    const { points } = required(drafts.get(sided.edge.id), "a route");
+    extendToOutline(points, sided, "source");
+    extendToOutline(points, sided, "target");
   }
   const branches = new Map(unique(trunks.values()).flatMap((trunk) => [...findBranches(trunk, drafts)]));
   const bySource = groupBy(
@@ -122,7 +123,13 @@ function laneOf(edge: EdgeEnds, bySource: ReadonlyMap<string, readonly EdgeEnds[
   return twins.indexOf(edge) - (twins.length - 1) / 2;
 }
 
-function extendToOutline(points: Position[], index: number, box: Box, side: Side, shape: Shape): void {
+/** Extends an elbow line from the side of its box to the shape or icon inside. */
+function extendToOutline(points: Position[], sided: SidedEdge, end: EdgeEnd): void {
+  const box = visibleBoxOf(sided, end);
+  const shape = sided.edge.shapes?.[end];
+  if (shape === undefined && box === sided[end]) return;
+  const index = end === "source" ? 0 : points.length - 1;
+  const side = end === "source" ? sided.from : sided.to;
   const axis = exitAxisOf(side);
   const inside = { ...required(points[index], "an end"), [axis]: centerOf(box)[axis] };
   points[index] = outlinePoint(box, inside, outward[side], shape);

@@ -1,8 +1,10 @@
 import { maxOf } from "#src/core/util/collections.ts";
 import { attachedItemId } from "../annotations.ts";
-import type { Annotation, DesignNode, Position } from "../document.ts";
-import { type Box, boxAround, expandBox, pointBox, translate } from "./box.ts";
+import type { Annotation, ArrowEnd, DesignNode, Position } from "../document.ts";
+import { recordName } from "../names.ts";
+import { type Box, boxAround, expandBox, moveBox, pointBox, translate } from "./box.ts";
 import { type EdgeRoute, lineRoute } from "./edge-routing.ts";
+import { endAtLabel, iconBoxOf, layoutIconLabel } from "./icon-box.ts";
 import { labelFont, labelScaleAt, labelScaleOf } from "./label-shapes.ts";
 import { type Polyline, pointAt } from "./polyline.ts";
 import { textWidth } from "./text-width.ts";
@@ -26,11 +28,21 @@ export function arrowRoute(
   const [first, last] = ends.map((end): Box | undefined => {
     if ("x" in end) return pointBox(translate(origin, end));
     const box = boxOf(end.at);
-    return box && expandBox(box, tipGap);
+    const icon = iconBoxOf(nodeOf(end.at));
+    return box && expandBox(icon ? moveBox(icon, box) : box, icon ? 1 : tipGap);
   });
   if (first === undefined || last === undefined) return null;
   const [source, target] = ends.map((end) => nodeOf(attachedItemId(end) ?? "")?.shape);
-  return lineRoute(first, last, { line: "straight", ...arrow }, { source, target });
+  const route = lineRoute(first, last, { line: "straight", ...arrow }, { source, target });
+  const stopAtName = (points: Polyline, end: ArrowEnd | undefined): Polyline => {
+    const id = (end && attachedItemId(end)) ?? "";
+    const node = nodeOf(id);
+    const box = boxOf(id);
+    if (node === undefined || box === undefined || iconBoxOf(node) === undefined) return points;
+    return endAtLabel(points, moveBox(layoutIconLabel(node, { name: recordName(node) }).box, box));
+  };
+  const started = stopAtName(route.points.toReversed(), ends[0]).toReversed();
+  return { ...route, points: stopAtName(started, ends[1]) };
 }
 
 interface ArrowLabel {

@@ -2,12 +2,11 @@ import { kindDirectory } from "#library/catalog.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { invalidCallReason } from "#src/core/design/commands/rewire-commands.ts";
 import { containsBox, distanceBetween, roundPoint } from "#src/core/design/geometry/box.ts";
-import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { Side } from "#src/core/design/style/style.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { newEdge } from "#src/editor/shared/components/node-creation.ts";
+import { newComponentSize, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -78,7 +77,11 @@ export function startConnection(
     } else if (start.edge === undefined) {
       const caller = canvas.getState().boxes.get(start.from);
       const preferredCenter = caller === undefined ? released : computeNewNodeCenter(caller, released);
-      const center = findFreeCenterInColumn(getObstacleBoxes(tools), preferredCenter, nodeSize);
+      const center = findFreeCenterInColumn(
+        getObstacleBoxes(tools),
+        preferredCenter,
+        newComponentSize(session.getDiagram()),
+      );
       canvas.setState({ next: { from: start.from, placement: { center } } });
     }
   }

@@ -181,7 +181,16 @@ export function hasSameStyles(edges: readonly EdgeEnds[], before: readonly EdgeE
   return edges.every(({ style }, index) => style === before[index]?.style);
 }
 
-const nodeFields: readonly (keyof DesignNode)[] = ["parent", "kind", "collapsed", "position", "size", "shape"];
+const nodeFields: readonly (keyof DesignNode)[] = [
+  "parent",
+  "kind",
+  "collapsed",
+  "position",
+  "size",
+  "shape",
+  "cardStyle",
+  "nameSide",
+];
 const edgeFields: readonly (keyof DesignEdge)[] = [
   "source",
   "target",

@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { bareIconBox } from "#src/analysis/appearance/bare-icon-box.ts";
 import { cardScales } from "#src/analysis/appearance/card-layout.ts";
 import { setSizeOf, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -21,34 +20,42 @@ type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
 /** The stacks and tags that arrowheads and labels avoid. Equal values share one object, and plain cards have no entry. */
 export const cardDecorationsSlice = defineSlice<DecorationsByNode>(() => new Map());
 
-/** The tags on the canvas, by card ID. The map is mutable, and a new wrapper announces its changes. */
-const tagsSlice = defineSlice(() => ({ shapes: new Map<string, TagShape>() }));
+/** The tags and icon labels on the canvas, by node ID. The maps are mutable, and a new wrapper announces changes. */
+const registeredSlice = defineSlice(() => ({ tags: new Map<string, TagShape>(), labels: new Map<string, Box>() }));
 
-/** Makes labels and arrowheads avoid a tag, until the returned function is called. */
+/** Makes connection labels and arrowheads avoid a tag, until the returned function is called. */
 export function registerTag(session: Session, id: string, shape: TagShape): () => void {
+  return register(session, uiStore(session).get(registeredSlice).tags, id, shape);
+}
+
+/** Makes lines end at an icon's label instead of crossing it, until the returned function is called. */
+export function registerLabel(session: Session, id: string, box: Box): () => void {
+  return register(session, uiStore(session).get(registeredSlice).labels, id, box);
+}
+
+function register<Value>(session: Session, values: Map<string, Value>, id: string, value: Value): () => void {
   const ui = uiStore(session);
   const announce = (): void => {
-    const before = ui.get(tagsSlice);
-    // One render can add hundreds of tags, so only the first of these callbacks announces them.
+    const before = ui.get(registeredSlice);
+    // One render can add hundreds of values, so only the first of these callbacks announces them.
     queueMicrotask(() => {
-      if (ui.get(tagsSlice) === before) ui.set(tagsSlice, { ...before });
+      if (ui.get(registeredSlice) === before) ui.set(registeredSlice, { ...before });
     });
   };
-  const { shapes } = ui.get(tagsSlice);
-  shapes.set(id, shape);
+  values.set(id, value);
   announce();
   return () => {
-    shapes.delete(id);
+    values.delete(id);
     announce();
   };
 }
 
 const interned = new Map<string, CardDecorations>();
 
-function intern(sheets: number, hasStep: boolean, size: ScreenSize, tag?: TagShape, icon?: Box): CardDecorations {
-  const key = `${sheets} ${hasStep} ${size} ${tag?.width} ${tag?.height} ${tag?.below} ${icon?.x} ${icon?.width}`;
+function intern(sheets: number, hasStep: boolean, size: ScreenSize, tag?: TagShape, label?: Box): CardDecorations {
+  const key = `${sheets} ${hasStep} ${size} ${tag?.width} ${tag?.height} ${tag?.below} ${JSON.stringify(label)}`;
   const compactFontSize = size === "whole" || size === "far" ? undefined : cardScales[size].fontSize;
-  return getOrCreate(interned, key, () => ({ sheets, hasStep, ...definedFields({ compactFontSize, tag, icon }) }));
+  return getOrCreate(interned, key, () => ({ sheets, hasStep, ...definedFields({ compactFontSize, tag, label }) }));
 }
 
 /** Keeps `cardDecorationsSlice` up to date. Returns a function that stops it. */
@@ -62,19 +69,14 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
   const stops = [
     session.store.subscribe((state, before) => {
       const isSame = state.design.nodes === before.design.nodes && state.redaction === before.redaction;
-      const selectsIcon =
-        state.selectedNodes !== before.selectedNodes &&
-        [...state.selectedNodes, ...before.selectedNodes].some(
-          (id) => state.design.nodes.get(id)?.cardStyle === "icon",
-        );
-      if (!isSame || selectsIcon || shouldShowMetrics(state) !== shouldShowMetrics(before)) update();
+      if (!isSame || shouldShowMetrics(state) !== shouldShowMetrics(before)) update();
     }),
     canvas.subscribe((state, before) => {
       if (state.size !== before.size) update();
     }),
     ui.subscribe(journeyHighlightSlice, update),
     ui.subscribe(expandedNodeSlice, update),
-    ui.subscribe(tagsSlice, update),
+    ui.subscribe(registeredSlice, update),
     onDisplayChange(session, update),
     ui.subscribe(playbackSlice, (state, before) => {
       if ((state.live === null) !== (before.live === null)) update();
@@ -90,9 +92,9 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
   const hasMetrics = shouldShowMetrics(state) || ui.get(playbackSlice).live !== null;
   const steps = ui.get(journeyHighlightSlice)?.path?.stepByNode;
   const expandedId = ui.get(expandedNodeSlice);
-  const { shapes: tags } = ui.get(tagsSlice);
+  const { tags, labels } = ui.get(registeredSlice);
   const decorations = new Map<string, CardDecorations>();
-  const { design: shown, shownAs, members } = displayedGroups(session);
+  const { shownAs, members } = displayedGroups(session);
   for (const node of state.design.nodes.values()) {
     const { id } = node;
     const hasStep = steps?.has(id) === true;
@@ -109,10 +111,8 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
     const isSketch = !hasMetrics && state.redaction?.includes(id) !== true;
     const sheets = kind && isSketch && id !== expandedId ? sheetCount(setSizeOf(node, kind).machineCount) : 0;
     const tag = tags.get(id);
-    // A selected card shows its face, and metrics fill its width.
-    const isBare = isSketch && !hasStep && !tag && !state.selectedNodes.has(id);
-    const icon = isBare ? bareIconBox(shown.nodes.get(id) ?? node) : undefined;
-    if (icon) decorations.set(id, intern(0, false, size, undefined, icon));
+    const label = labels.get(id);
+    if (label) decorations.set(id, intern(0, hasStep, size, tag, label));
     else if (sheets > 0 || hasStep || tag) decorations.set(id, intern(sheets, hasStep, size, tag));
   }
   return decorations;

@@ -14,7 +14,7 @@ export function useVisiblePoints(edge: DesignEdge, points: Polyline, isFar = fal
     cardDecorationsSlice,
     useShallow((byNode) => {
       const atSource = byNode.get(edge.source);
-      return [edge.heads === "both" || atSource?.icon ? atSource : undefined, byNode.get(edge.target)];
+      return [edge.heads === "both" || atSource?.label ? atSource : undefined, byNode.get(edge.target)];
     }),
   );
   return useMemo(

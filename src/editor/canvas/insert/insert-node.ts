@@ -2,10 +2,11 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Position } from "#src/core/design/document.ts";
+import { centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { numberingOriginals } from "#src/editor/session/number-originals.ts";
-import { isCallable } from "#src/editor/shared/components/node-creation.ts";
+import { createNode, isCallable, newComponentSize } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import {
@@ -25,15 +26,16 @@ import { startEditing } from "../text/start-editing.ts";
  */
 export function insertNewNode(tools: CanvasTools, nodeSpec: ComponentChoice, center: Position): boolean {
   const id = isCallable(nodeSpec.kind) ? findEdgeAt(tools.canvas.getState().routes, center) : null;
-  return (
-    id !== null &&
-    insertChoice(
-      tools,
-      id,
-      { center: findFreeCenterInColumn(getObstacleBoxes(tools), center, nodeSize) },
-      { component: nodeSpec },
-    )
-  );
+  return id !== null && insertChoice(tools, id, { center: findCenterOnLine(tools, center) }, { component: nodeSpec });
+}
+
+/** Returns a free center for a new component. An icon is above its box's center, and it's what goes on the line. */
+function findCenterOnLine(tools: CanvasTools, { x, y }: Position): Position {
+  const design = tools.session.getDiagram();
+  const size = newComponentSize(design);
+  const icon = iconBoxOf(createNode(design, { kind: "service" }, zeroPoint, null));
+  const drop = icon === undefined ? 0 : size.height / 2 - centerOf(icon).y;
+  return findFreeCenterInColumn(getObstacleBoxes(tools), { x, y: y + drop }, size);
 }
 
 /** Opens the picker for inserting a node into the selected edge. Returns false if no edge is selected. */
@@ -42,7 +44,7 @@ export function openInsertPicker(tools: CanvasTools): boolean {
   const edge = getSelectedEdge(session.getState());
   const route = canvas.getState().routes.get(edge?.id ?? "");
   if (edge === null || route === undefined) return false;
-  const center = findFreeCenterInColumn(getObstacleBoxes(tools), route.label, nodeSize);
+  const center = findCenterOnLine(tools, route.label);
   canvas.setState({ next: { from: edge.source, placement: { center }, insertEdgeId: edge.id } });
   return true;
 }

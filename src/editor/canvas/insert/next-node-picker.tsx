@@ -66,7 +66,7 @@ function OpenNextNodePicker({ step }: { readonly step: NextNodeRequest }) {
 function revealGhostBox(tools: CanvasTools, { from, placement }: NextNodeRequest): Box {
   const node = createConnectedNode(tools, from, { kind: "service" }, placement);
   const parent = tools.canvas.getState().boxes.get(node?.parent ?? "");
-  const box = { ...translate(node?.position ?? zeroPoint, parent ?? zeroPoint), ...nodeSize };
+  const box = { ...translate(node?.position ?? zeroPoint, parent ?? zeroPoint), ...(node?.size ?? nodeSize) };
   if (typeof placement === "string") revealWithDiagram(tools, box, true);
   else tools.view.reveal(box, true);
   return box;

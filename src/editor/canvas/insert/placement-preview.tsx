@@ -63,7 +63,7 @@ interface GhostProps extends Pick<ComponentProps<"div">, "ref" | "hidden" | "sty
 
 /** The outline of a new component, centered on the client position in its `translate` style. */
 function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
-  const { width, height } = initialNodeSize(nodeSpec);
+  const { width, height } = useSession(({ diagram }) => initialNodeSize(diagram, nodeSpec));
   return createPortal(
     <div
       {...props}

@@ -3,10 +3,9 @@ import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, DesignNode, Position } from "#src/core/design/document.ts";
 import { topLeftOf } from "#src/core/design/geometry/box.ts";
-import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { createNode, newEdge } from "#src/editor/shared/components/node-creation.ts";
+import { createNode, newComponentSize, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { findClient } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { findFreePositionNextTo } from "../directional-navigation.ts";
@@ -41,11 +40,12 @@ function addClient(tools: CanvasTools): string | null {
 function findClientPosition(tools: CanvasTools, entry: string | null): Position {
   const { boxes } = tools.canvas.getState();
   const entryBox = boxes.get(entry ?? "");
-  if (entry === null || entryBox === undefined) return topLeftOf(findFreeCenter(tools, nodeSize), nodeSize);
   const design = tools.session.getDiagram();
+  const size = newComponentSize(design);
+  if (entry === null || entryBox === undefined) return topLeftOf(findFreeCenter(tools, size), size);
   const { x } = boundsOfItems(tools, ancestorsOf(design, entry)) ?? entryBox;
   const obstacles = [...boxes].flatMap(([id, box]) => (design.annotations.get(id)?.type === "frame" ? [] : [box]));
-  return findFreePositionNextTo(obstacles, { ...entryBox, x }, "left", nodeSize);
+  return findFreePositionNextTo(obstacles, { ...entryBox, x }, "left", size);
 }
 
 const addCaller: Command<{ readonly client: DesignNode; readonly entry: string | null }> = (

@@ -23,7 +23,7 @@ export function SelectedName(): ReactElement | null {
     if (node?.name === undefined || state.selectedNodes.size > 1) return null;
     if (size === "far") return node.name;
     const options = { level: size, isSketch: !shouldShowMetrics(state) };
-    if (!isCard(node) || isShape(node)) return null;
+    if (!isCard(node) || isShape(node) || node.cardStyle === "icon") return null;
     const text = { name: node.name, subtitle: "", description: node.description };
     return layoutCard(text, (!node.collapsed && node.size) || nodeSize, options).name.isShrunk ? node.name : null;
   });

@@ -13,12 +13,14 @@ interface CardTagProps extends TagAppearance, Size {
   readonly level: NodeDetailLevel;
   readonly isContained: boolean;
   readonly hasStep: boolean;
+  /** The distance by which a tag below the card moves down. */
+  readonly drop?: number;
 }
 
 export const CardTag = memo(function CardTag(props: CardTagProps): ReactElement {
   const { id, text, tone, level, hasStep } = props;
   const session = useSessionCommands();
-  const { width, height, below } = tagShapeOf(props, level, props.isContained);
+  const { width, height, below } = tagShapeOf(props, level, props.isContained, props.drop);
   const shape = useMemo(() => ({ width, height, below }), [width, height, below]);
   useLayoutEffect(() => registerTag(session, id, shape), [session, id, shape]);
   const card = { x: 0, y: 0, width: props.width, height: props.height };

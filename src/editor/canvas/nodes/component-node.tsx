@@ -4,6 +4,7 @@ import { catalog } from "#library/catalog.ts";
 import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
 import { showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
 import { hasOwnAlert, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
+import { hasFill, labelOverhang, layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
@@ -37,7 +38,7 @@ import { CardHeader } from "./card-header.tsx";
 import { CardMetrics } from "./card-metrics.tsx";
 import { CardTag } from "./card-tag.tsx";
 import dataStyles from "./data-line.module.css";
-import iconStyles from "./icon-card.module.css";
+import { IconCard, useIconNameSize } from "./icon-card.tsx";
 import { isPeerOfSelection } from "./is-peer-of-selection.ts";
 import peerStyles from "./peer.module.css";
 import { Resizer } from "./resizer.tsx";
@@ -67,14 +68,17 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
   const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const editing = useCanvas(({ renaming }) => editedField(renaming, id));
+  const isIcon = node.cardStyle === "icon" && !isExpanded;
+  const nameSize = useIconNameSize(textLevelOf(size), isIcon);
   const kind = catalog.get(node.kind);
   if (kind === undefined) return <div className={styles["card"]}>{node.name ?? id}</div>;
   // Handles keep their size on screen, so they would cover the neighbors of a tiny card.
   const hasHandles = !dragging && (isExpanded || textLevelOf(size) !== "tiny");
+  const connectionHandles = hasHandles && <ConnectionHandles id={id} selected={selected} />;
   const handles = (
     <>
       <EdgeAnchor />
-      {hasHandles && <ConnectionHandles id={id} selected={selected} />}
+      {isIcon ? null : connectionHandles}
       {hasHandles && selected && <Resizer record={data.record} />}
     </>
   );
@@ -111,6 +115,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
       hasNumbers={hasAllNumbers || live !== undefined || Boolean(impact)}
       isOnPath={journeyRole === "on-path"}
       isMarked={selected || isTarget || isOutlined || journeyRole === "on-path"}
+      icon={isIcon ? { nameSize, handles: connectionHandles } : null}
       editing={editing}
       className={className}
       width={width}
@@ -148,6 +153,8 @@ interface CardProps extends Size {
   readonly isOnPath: boolean;
   /** True if the border shows a selection, a target, or a journey. */
   readonly isMarked: boolean;
+  /** Set for the icon style. */
+  readonly icon: { readonly nameSize: number; readonly handles: ReactNode } | null;
   readonly editing: NodeTextField | null;
   readonly className: string | undefined;
   readonly children: ReactNode;
@@ -167,9 +174,11 @@ function Card(props: CardProps): ReactElement {
   // A far card shows its status with its fill and border.
   const tag = size === "far" ? null : tagAppearance(card);
   const hasFace = size !== "far" && !isExpanded;
-  const isIcon = node.cardStyle === "icon";
-  const isBare = isIcon && !props.isMarked && tone === "plain" && (card.color ?? card.mark) == null;
-  const hasSheets = hasFace && hasMetricText(level) && card.state !== "down" && !isIcon && !card.isAnalyzed;
+  const icon = hasFace && props.icon && layoutIcon(node, card, { level, isSketch, nameSize: props.icon.nameSize });
+  const hasSheets = hasFace && hasMetricText(level) && card.state !== "down" && !icon && !card.isAnalyzed;
+  const metrics = isSketch ? null : <CardMetrics card={card} level={level} />;
+  const hasRiskIcon = size !== "tiny" && !hasOwnAlert(card);
+  const riskIcon = hasRiskIcon && <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />;
   return (
     <div
       className={classNames(
@@ -192,8 +201,21 @@ function Card(props: CardProps): ReactElement {
       <span id={descriptionId(node.id)} hidden>
         {joinNonEmpty([describeNodeForScreenReader(card, kind, severity), node.description], ", ")}
       </span>
-      {!hasFace ? null : (
-        <div className={classNames(styles["face"], isBare && iconStyles["bare"])}>
+      {icon && (
+        <IconCard
+          node={node}
+          layout={icon}
+          hasFill={hasFill(card)}
+          isMarked={props.isMarked}
+          editing={editing}
+          metrics={metrics}
+        >
+          {riskIcon}
+          {props.icon?.handles}
+        </IconCard>
+      )}
+      {!hasFace || icon ? null : (
+        <div className={styles["face"]}>
           <CardHeader
             node={node}
             caption={card.caption}
@@ -207,10 +229,8 @@ function Card(props: CardProps): ReactElement {
             width={props.width}
             height={props.height}
           />
-          {isSketch ? null : <CardMetrics card={card} level={size} />}
-          {size === "tiny" || hasOwnAlert(card) ? null : (
-            <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />
-          )}
+          {metrics}
+          {riskIcon}
         </div>
       )}
       {children}
@@ -223,6 +243,7 @@ function Card(props: CardProps): ReactElement {
           height={props.height}
           isContained={node.parent !== undefined}
           hasStep={isOnPath}
+          drop={icon ? labelOverhang(icon, props.height) : 0}
         />
       )}
     </div>

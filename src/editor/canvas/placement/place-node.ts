@@ -31,9 +31,9 @@ import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } fr
 
 /** Adds and selects a node centered on a point (canvas units), inside the container at that point. */
 export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center: Position): void {
-  const size = initialNodeSize(nodeSpec);
-  const topLeft = topLeftOf(center, size);
   const design = tools.session.getDiagram();
+  const size = initialNodeSize(design, nodeSpec);
+  const topLeft = topLeftOf(center, size);
   const { groups, boxes } = tools.canvas.getState();
   const card = collapsedGroupAt(groups, boxes, center);
   const node =
@@ -70,7 +70,7 @@ function addAndRename(tools: CanvasTools, label: string, node: DesignNode): void
 
 /** Adds a node at the viewport center, or at the nearest free position. */
 export function placeNodeInView(tools: CanvasTools, nodeSpec: ComponentChoice): void {
-  placeNode(tools, nodeSpec, findFreeCenter(tools, initialNodeSize(nodeSpec)));
+  placeNode(tools, nodeSpec, findFreeCenter(tools, initialNodeSize(tools.session.getDiagram(), nodeSpec)));
 }
 
 /** Uses the active tool without a pointer. */
@@ -96,7 +96,7 @@ export function createConnectedNode(
   const design = session.getDiagram();
   const box = canvas.getState().boxes.get(from);
   if (box === undefined) return null;
-  const size = initialNodeSize(nodeSpec);
+  const size = initialNodeSize(design, nodeSpec);
   const topLeft =
     typeof placement === "string"
       ? // Align with the caller, even if the caller is off the grid.

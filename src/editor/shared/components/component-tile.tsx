@@ -6,6 +6,7 @@ import {
   cardCategoryOf,
   glyphSize,
   logoSize,
+  squareTile,
   tileShapes,
   tileSize,
 } from "#src/analysis/appearance/tile-shapes.ts";
@@ -22,7 +23,7 @@ interface ComponentTileProps {
   readonly size: number;
   /** Selects the product logo or glyph variant. */
   readonly node?: DesignNode | undefined;
-  /** "bare" shows a logo without the category's shape. */
+  /** "bare" shows a logo, or a glyph on a square, without the category's shape. */
   readonly variant?: "solid" | "soft" | "bare";
   readonly className?: string | undefined;
 }
@@ -34,7 +35,7 @@ export const ComponentTile = memo(function ComponentTile(props: ComponentTilePro
   const category = cardCategoryOf(definition?.category ?? "external");
   const logoUrl = useLogoUrl(node, definition);
   if (variant === "bare" && logoUrl !== null) return <BareLogo url={logoUrl} size={size} className={className} />;
-  const { outline, rim, center } = tileShapes[category];
+  const { outline, rim, center } = variant === "bare" ? squareTile : tileShapes[category];
   const glyphStyle = variant === "soft" ? "soft" : "solid";
   const Glyph = kindIcons.get(iconKey(kind, node?.name ?? node?.id ?? ""));
   return (

@@ -10,7 +10,8 @@ import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from
 import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nextNodeName } from "#src/core/design/names.ts";
-import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
+import { emptyContainerSize, iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";
+import { cardStyleOf, inDesignStyle } from "#src/core/design/style/card-style.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
@@ -44,9 +45,13 @@ export function componentTitle({ kind, preset, product, variant }: NodeChoice): 
 
 const initialShapeSize: Size = { width: 160, height: 96 };
 
-export function initialNodeSize({ kind, variant }: NodeChoice): Size {
+export function initialNodeSize(design: Design, { kind, variant }: NodeChoice): Size {
   if (kindDirectory.isContainer(kind)) return emptyContainerSize;
-  return variant === undefined ? nodeSize : initialShapeSize;
+  return variant === undefined ? newComponentSize(design) : initialShapeSize;
+}
+
+export function newComponentSize(design: Design): Size {
+  return cardStyleOf(design, kindDirectory.isContainer) === "icon" ? iconCardSize : nodeSize;
 }
 
 function variantFields({ variant }: NodeChoice): Partial<DesignNode> {
@@ -69,7 +74,7 @@ export function createNode(
   const caching = component.kind === "cdn" && product ? ["hitRatio", "ttlMs"] : [];
   const guessed = Object.fromEntries(caching.filter((key) => settings?.[key]).map((key) => [key, "product"]));
   const id = nextId(design, component.variant ?? component.kind);
-  return {
+  const node: DesignNode = {
     id,
     kind: component.kind,
     name: nextNodeName(design, componentTitle(component)),
@@ -82,6 +87,7 @@ export function createNode(
     guessed: component.kind === "undecided" ? { kind: "name" } : guessed,
     ...variantFields(component),
   };
+  return inDesignStyle(design, node, kindDirectory.isContainer);
 }
 
 /** Returns an unused default name based on the node's component type. */

@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { descriptionFont, descriptionHeightAt, layoutCard } from "#src/analysis/appearance/card-content.ts";
+import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { fitsShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
 import { minSizeOf } from "#src/analysis/editing/drawing/resize-item.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
@@ -12,6 +12,7 @@ import {
   overlaps,
   type Size,
 } from "#src/core/design/geometry/box.ts";
+import { descriptionFont, descriptionHeightAt } from "#src/core/design/geometry/icon-box.ts";
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";

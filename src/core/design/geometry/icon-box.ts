@@ -1,0 +1,134 @@
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import type { DesignNode, Position } from "../document.ts";
+import { nodeSize } from "../node-sizes.ts";
+import { type Box, bottomOf, centerOf, containsPoint, expandBox, rightOf, type Size } from "./box.ts";
+import { outlinePoint } from "./direct-line.ts";
+import { directionOf, type Polyline } from "./polyline.ts";
+import type { FittedText } from "./shrink-to-fit.ts";
+import { textWidth } from "./text-width.ts";
+import { breakPolicies, wrapParagraph, wrapText } from "./wrap-text.ts";
+
+export const descriptionFont = { size: 13, lineHeight: 16 } as const;
+
+/** The size of every icon's name at 100% zoom, in canvas units. */
+export const iconNameSize = 16;
+
+/** The space between an icon and its name. */
+const nameGap = 4;
+/** Below its icon, a box has space for up to this much text. */
+const maxNameHeight = 50;
+/** A name wraps at this width, but never inside a word. */
+const nameWidth = { ems: 8, max: 250 } as const;
+/** A stated font size comes with the author's line breaks, so only a whole paragraph wraps. */
+const statedWidthInEms = 30;
+
+export function wrapDescription(text: string | undefined, width: number): readonly string[] {
+  return text === undefined ? [] : wrapText(text, descriptionFont, width).flatMap((paragraph) => paragraph.lines);
+}
+
+/** Returns the height that a description adds to the box of an icon. */
+export function descriptionHeightAt(description: string | undefined, width: number): number {
+  return wrapDescription(description, width - nameGap).length * descriptionFont.lineHeight;
+}
+
+/** Returns undefined unless the node has the icon style. */
+export function iconBoxOf(node: DesignNode | undefined): Box | undefined {
+  return node?.cardStyle === "icon" && node.collapsed !== true ? placeIcon(node) : undefined;
+}
+
+/** Positions an icon, relative to its node. It depends on neither the name nor the analysis, so lines stay in place. */
+export function placeIcon({ size = nodeSize, nameSide, image, description }: DesignNode): Box {
+  const { width, height } = size;
+  if (nameSide !== undefined && image !== undefined) return { x: 0, y: 0, width, height };
+  const available = height - 2 * nameGap;
+  const rest = available - descriptionHeightAt(description, width);
+  const fitted = Math.min(width - 2 * nameGap, Math.max(available / 4, 0.58 * rest, rest - maxNameHeight));
+  const side = nameSide === undefined ? Math.round(fitted) : height;
+  return { x: (width - side) / 2, y: 0, width: side, height: side };
+}
+
+export interface IconLabel {
+  /** Relative to the node. It touches the icon, and can extend beyond the node's box. */
+  readonly box: Box;
+  /** The part of `box` that has the name and the description. */
+  readonly text: Box;
+  readonly align: "left" | "center" | "right";
+  readonly isBold: boolean;
+  readonly name: FittedText;
+  readonly description: FittedText;
+}
+
+interface IconLabelOptions {
+  readonly name: string;
+  /** The font size, unless the node states its own. */
+  readonly nameSize?: number;
+  /** The space to leave below the text, such as for metrics. */
+  readonly footer?: Size;
+  /** The space around the text, for a label that can have a fill. */
+  readonly padding?: Position;
+}
+
+const noSize: Size = { width: 0, height: 0 };
+
+/** Lays out the text beside an icon. Its font never shrinks. */
+export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): IconLabel {
+  const { nameSize = iconNameSize, footer = noSize, padding = { x: 0, y: 0 } } = options;
+  const { nameSide = "bottom", fontSize } = node;
+  const isHidden = nameSide === "none";
+  const isBold = fontSize === undefined || node.bold === true;
+  const name = wrapName(isHidden ? "" : options.name, fontSize, nameSize);
+  const description = layoutDescription(node, isHidden ? undefined : node.description);
+  const blocks = [name, description];
+  const widthOf = (block: FittedText): number =>
+    maxOf(block.lines, (line) => textWidth(line, block.fontSize, block === name && isBold ? 600 : 400), 0);
+  const textHeight = sumBy(blocks, ({ lines, lineHeight }) => lines.length * lineHeight);
+  const contentWidth = Math.ceil(maxOf(blocks, widthOf, footer.width));
+  const isBeside = nameSide === "left" || nameSide === "right";
+  const width = contentWidth + 2 * padding.x + (isBeside ? nameGap : 0);
+  const contentHeight = textHeight + footer.height;
+  const height = contentHeight === 0 ? 0 : contentHeight + padding.y + (isBeside ? 0 : nameGap);
+  const box = { ...placeLabel(placeIcon(node), { width, height }, nameSide), width, height };
+  const x = box.x + padding.x + (nameSide === "right" ? nameGap : 0);
+  const y = box.y + (isBeside || nameSide === "top" ? 0 : nameGap);
+  const text = { x, y, width: contentWidth, height: textHeight };
+  return { box, text, align: aligns[nameSide], isBold, name, description };
+}
+
+const aligns = { top: "center", bottom: "center", none: "center", left: "right", right: "left" } as const;
+
+function placeLabel(icon: Box, { width, height }: Size, side: keyof typeof aligns): Position {
+  const center = centerOf(icon);
+  if (side === "left") return { x: icon.x - width, y: center.y - height / 2 };
+  if (side === "right") return { x: rightOf(icon), y: center.y - height / 2 };
+  return { x: center.x - width / 2, y: side === "top" ? icon.y - height : bottomOf(icon) };
+}
+
+function wrapName(name: string, statedSize: number | undefined, usualSize: number): FittedText {
+  const fontSize = statedSize ?? usualSize;
+  const width = statedSize ? statedWidthInEms * fontSize : Math.min(nameWidth.ems * fontSize, nameWidth.max);
+  const font = { size: fontSize, weight: 600 } as const;
+  const wrap = (paragraph: string): readonly string[] => {
+    const words = wrapParagraph(paragraph, font, () => width, breakPolicies.atBlanks);
+    const isTooWide = words.some((line) => textWidth(line, fontSize, 600) > 1.5 * width);
+    return isTooWide ? wrapParagraph(paragraph, font, () => 1.5 * width) : words;
+  };
+  const lines = name === "" ? [] : name.split("\n").flatMap(wrap);
+  return { lines, fontSize, lineHeight: Math.round(fontSize * (fontSize < 24 ? 1.2 : 1.1)) };
+}
+
+function layoutDescription(node: DesignNode, text: string | undefined): FittedText {
+  const { size = nodeSize, descriptionSize: fontSize = node.fontSize } = node;
+  if (fontSize !== undefined) return wrapName(text ?? "", fontSize, fontSize);
+  const lines = wrapDescription(text, Math.max(size.width, nameWidth.ems * iconNameSize) - nameGap);
+  return { lines, fontSize: descriptionFont.size, lineHeight: descriptionFont.lineHeight };
+}
+
+/** Ends a line at the far side of an icon's label, if it would pass through the label to reach the icon. */
+export function endAtLabel(points: Polyline, label: Box): Polyline {
+  const area = expandBox(label, 1);
+  const outsideIndex = points.findLastIndex((point) => !containsPoint(area, point));
+  const outside = points[outsideIndex];
+  const inside = points[outsideIndex + 1];
+  if (label.height === 0 || outside === undefined || inside === undefined) return points;
+  return [...points.slice(0, outsideIndex + 1), outlinePoint(area, inside, directionOf(inside, outside))];
+}

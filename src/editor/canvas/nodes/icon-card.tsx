@@ -1,0 +1,88 @@
+import { type CSSProperties, type ReactElement, type ReactNode, useLayoutEffect } from "react";
+import { kindDirectory } from "#library/catalog.ts";
+import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
+import { type IconLayout, iconNameSizes, largestNameSizeOf } from "#src/analysis/appearance/icon-layout.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
+import { iconNameSize } from "#src/core/design/geometry/icon-box.ts";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useCanvas } from "../canvas-context.ts";
+import { registerLabel } from "../edges/sync-card-decorations.ts";
+import type { NodeTextField } from "../text/node-text-editor.tsx";
+import cardStyles from "./card.module.css";
+import { CardText } from "./card-text.tsx";
+import styles from "./icon-card.module.css";
+
+/** Returns the font size that the names of all icons have at a level of detail. */
+export function useIconNameSize(level: NodeDetailLevel, isIcon: boolean): number {
+  const wanted = isIcon ? iconNameSizes[level] : iconNameSize;
+  return useCanvas(({ groups }) =>
+    wanted === iconNameSize ? wanted : Math.min(wanted, largestNameSizeOf(groups.design, kindDirectory.isContainer)),
+  );
+}
+
+interface IconCardProps {
+  readonly node: DesignNode;
+  readonly layout: IconLayout;
+  readonly hasFill: boolean;
+  /** True if a ring shows a selection, a target, or a journey. */
+  readonly isMarked: boolean;
+  readonly editing: NodeTextField | null;
+  readonly metrics: ReactNode;
+  /** These attach to the icon, such as the connection handles. */
+  readonly children: ReactNode;
+}
+
+const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top: y, width, height });
+
+/** A component in the icon style, as `drawIconCard` draws it. Its label has the fill that a card has. */
+export function IconCard(props: IconCardProps): ReactElement {
+  const { node, layout, hasFill, isMarked, editing, metrics, children } = props;
+  const { icon, box, text, align, count } = layout;
+  const { x, y, width, height } = box;
+  const session = useSessionCommands();
+  useLayoutEffect(
+    () => registerLabel(session, node.id, { x, y, width, height }),
+    [session, node.id, x, y, width, height],
+  );
+  const textStyle: CSSProperties = { ...styleOf({ ...text, x: text.x - x, y: text.y - y }), textAlign: align };
+  const iconStyle = { ...styleOf(icon), "--label-height": `${Math.max(0, bottomOf(box) - bottomOf(icon))}px` };
+  return (
+    <>
+      <div
+        className={classNames(cardStyles["face"], styles["label"], !hasFill && styles["plain"])}
+        style={styleOf(box)}
+      >
+        <CardText
+          node={node}
+          content={layout}
+          editing={editing}
+          className={classNames(
+            styles["text"],
+            node.fontSize !== undefined && styles["exact"],
+            !layout.isBold && styles["regular"],
+          )}
+          style={textStyle}
+        />
+        {metrics}
+      </div>
+      <div
+        className={classNames(styles["icon"], !hasFill && !isMarked && styles["plain"])}
+        style={iconStyle}
+        data-icon=""
+      >
+        <ComponentTile
+          kind={node.kind}
+          node={node}
+          size={Math.max(icon.width, icon.height)}
+          variant="bare"
+          className={styles["tile"]}
+        />
+        {count === "" ? null : <span className={styles["count"]}>{count}</span>}
+        {children}
+      </div>
+    </>
+  );
+}
