@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { toBase64 } from "#src/core/util/base64.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { jpegBytes, pngBytes, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { addImage } from "./commands/annotation-commands.ts";
@@ -114,10 +115,10 @@ describe("design file with images", () => {
     expect(read.ok && read.value.images.get("img1")).toEqual(testJpeg("img1", 20, 10));
   });
 
-  test("reads only the first images if a count or size limit is exceeded", () => {
-    const many = Array.from({ length: 12 }, (_, index) => testPng(`p${index}`, 2, 2, index));
+  test("reads only the first images if their total size exceeds the limit", () => {
+    const many = Array.from({ length: 60 }, (_, index) => testPng(`p${index}`, 2, 2, index));
     const read = readDesignFile(file(many), testKinds);
-    expect(read.ok && read.value.images.size).toBe(limits.images);
+    expect(read.ok && read.value.images.size).toBe(many.length);
     const heavy = Array.from({ length: 9 }, (_, index) => testPng(`p${index}`, 250, 250, index));
     const truncated = readDesignFile(file(heavy), testKinds);
     const notes = truncated.ok ? truncated.notes?.map(({ message }) => message) : [];
@@ -185,10 +186,11 @@ describe("image commands", () => {
         tryAddImage(emptyDesign(), testJpeg()),
       );
     expect(fill(260)).toMatchObject({ problem: { message: expect.stringContaining("the limit per design is 2 MB") } });
-    const full = unwrap(fill(2));
-    expect(tryAddImage(full, testPng("one-more", 3, 3))).toMatchObject({
-      problem: { message: expect.stringContaining("at most 10 images") },
+    const many = Array.from({ length: limits.images }, (_, index) => ({ ...testPng(`p${index}`), data: `${index}` }));
+    expect(tryAddImage({ ...emptyDesign(), images: indexById(many) }, testJpeg())).toMatchObject({
+      problem: { message: expect.stringContaining("at most 1,000 images") },
     });
+    expect(tryAddImage(unwrap(fill(2)), testPng("eleventh", 3, 3))).toMatchObject({ ok: true });
     expect(tryAddImage(withImages, { ...testJpeg("lie"), width: 9 })).toMatchObject({ ok: false });
   });
 

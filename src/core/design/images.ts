@@ -1,4 +1,5 @@
 import { excluding, sumBy } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { without } from "./commands/command-result.ts";
 import type { Design, Table } from "./document.ts";
 import type { ValidationError } from "./file/validation-error.ts";
@@ -34,7 +35,7 @@ export function checkImageLimits(image: Pick<DesignImage, "width" | "height" | "
 
 /** Returns an error message if the images exceed a design's count or total size limit, or null if they don't. */
 export function checkTotalImageLimits(images: readonly DesignImage[]): string | null {
-  if (images.length > limits.images) return `A design can contain at most ${limits.images} images.`;
+  if (images.length > limits.images) return `A design can contain at most ${formatCount(limits.images)} images.`;
   const bytes = totalImageBytes(images);
   if (bytes <= limits.imagesBytes) return null;
   return `Images would total ${formatImageSize(bytes)}, and the limit per design is ${formatImageSize(limits.imagesBytes)}.`;

@@ -45,8 +45,8 @@ export const limits = {
   /** Maximum coordinates in a freehand stroke, at two per point. */
   pointNumbers: 20_000,
   penWidth: 100,
-  /** Maximum image count per design, followed by the total and per-image size limits in bytes. */
-  images: 10,
+  images: 1_000,
+  /** Maximum bytes of all images in a design, and of one image. */
   imagesBytes: 2_000_000,
   imageBytes: 300_000,
   /** Maximum length of an image's longest side, in pixels. */

@@ -13,6 +13,7 @@ import { focusItem } from "../focus.ts";
 import { findSpaceForText } from "../placement/drop-positions.ts";
 import { positionAnnotation } from "../placement/place-node.ts";
 import { revealItems } from "../reveal-items.ts";
+import { backWhiteLogo } from "./back-white-logo.ts";
 import { type DecodedImage, decodeImage, fitSize, type ScaledImage, scaleImage, shrinkImage } from "./scale-image.ts";
 
 /** Initial length of an image's longest side, in canvas units. This is about two nodes wide. */
@@ -37,16 +38,13 @@ export async function addImages(
       session.notify("problem", `"${file.name}" is too large. Choose ${tooLarge.expected}.`);
       continue;
     }
-    const image = await decodeImage(file);
-    if (image === null) {
+    const decoded = await decodeImage(file);
+    if (decoded === null) {
       session.notify("problem", formatUnsupportedError(file));
       continue;
     }
+    const image = backWhiteLogo(decoded, limits.imageSide);
     const { images } = session.getDiagram();
-    if (images.size >= limits.images) {
-      session.notify("problem", `A design can have up to ${limits.images} images. Remove one to add another.`);
-      break;
-    }
     const shift = added.length * cascadeOffset;
     const position = clientPoint === null ? null : { x: clientPoint.x + shift, y: clientPoint.y + shift };
     const insert = async (scaled: ScaledImage) => {

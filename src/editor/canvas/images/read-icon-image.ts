@@ -6,6 +6,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import type { ImageToRedraw } from "#src/io/import/original/embedded-images.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import { formatUnsupportedError } from "./add-images.ts";
+import { backWhiteLogo } from "./back-white-logo.ts";
 import { decodeImage, fitSize, scaleImage, shrinkImage } from "./scale-image.ts";
 
 /** In pixels. It's sharp on an icon card in a 3× export. */
@@ -16,17 +17,23 @@ const maxIconBytes = 60_000;
  * Redraws a file as a small PNG or JPEG, so nothing of an SVG's markup reaches the design.
  * @returns the image, or an error message
  */
-export async function readIconImage(
+export function readIconImage(file: File): Promise<DesignImage | string> {
+  return redrawImage(file, iconSide, maxIconBytes, backWhiteLogo);
+}
+
+async function redrawImage(
   file: File,
-  side = iconSide,
-  maxBytes = maxIconBytes,
+  side: number,
+  maxBytes: number,
+  prepare?: typeof backWhiteLogo,
 ): Promise<DesignImage | string> {
   const tooLarge = checkFileSize(file.size);
   if (tooLarge !== null) return `"${file.name}" is too large. Choose ${tooLarge.expected}.`;
   const decoded = await decodeImage(file);
   if (decoded === null) return formatUnsupportedError(file);
-  const image = decoded.isVector ? { ...decoded, ...fitSize(decoded, side, true) } : decoded;
+  const sized = decoded.isVector ? { ...decoded, ...fitSize(decoded, side, true) } : decoded;
   try {
+    const image = prepare?.(sized, side) ?? sized;
     const scaled = await shrinkImage(image, await scaleImage(image, side, maxBytes), maxBytes);
     const data = toBase64(new Uint8Array(await scaled.file.arrayBuffer()));
     const header = readImageHeader(data);
@@ -38,12 +45,12 @@ export async function readIconImage(
 }
 
 /** Redraws an image of an imported drawing, sharp at twice its size. Returns the file in base64, or null. */
-export async function redrawEmbeddedImage({ data, drawnSide }: ImageToRedraw): Promise<string | null> {
+export async function redrawEmbeddedImage({ data, drawnSide, maxBytes }: ImageToRedraw): Promise<string | null> {
   const bytes = Uint8Array.from(fromBase64(data) ?? []);
   // Browsers detect every other format from its content.
   const isSvg = /^\s*</.test(new TextDecoder().decode(bytes.subarray(0, 100)));
   const file = new File([bytes], "image", { type: isSvg ? "image/svg+xml" : "" });
   const side = clamp(Math.round(2 * drawnSide), iconSide, limits.imageSide);
-  const image = await readIconImage(file, side, limits.imagesBytes / limits.images);
+  const image = await redrawImage(file, side, maxBytes);
   return typeof image === "string" ? null : image.data;
 }

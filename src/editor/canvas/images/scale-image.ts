@@ -147,12 +147,15 @@ function rasterize({ source }: DecodedImage, { width, height }: Size): Raster {
   return { context, encode };
 }
 
+export function readPixels(image: DecodedImage, size: Size): ImageData {
+  return rasterize(image, size).context.getImageData(0, 0, size.width, size.height);
+}
+
 /** Longest side of the sample that's checked for transparency. Each sample pixel averages the pixels that it covers. */
 const alphaSampleSide = 400;
 
 function isTransparent(image: DecodedImage, size: Size): boolean {
-  const { width, height } = fitSize(size, alphaSampleSide);
-  const { data } = rasterize(image, { width, height }).context.getImageData(0, 0, width, height);
+  const { data } = readPixels(image, fitSize(size, alphaSampleSide));
   for (let offset = 3; offset < data.length; offset += 4) if ((data[offset] ?? 255) < 250) return true;
   return false;
 }

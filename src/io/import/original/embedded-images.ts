@@ -1,7 +1,8 @@
 import { type DesignImage, readImageHeader } from "#src/core/design/image-header.ts";
-import { checkImageLimits } from "#src/core/design/images.ts";
+import { checkImageLimits, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { ImportedGraph } from "../imported-graph.ts";
 
 /** An embedded image that a design can't store as it is, such as an SVG or a large PNG. */
@@ -10,6 +11,8 @@ export interface ImageToRedraw {
   readonly data: string;
   /** The longest side at which the original shows it, in pixels. */
   readonly drawnSide: number;
+  /** Its share of the bytes that a design has for images. */
+  readonly maxBytes: number;
 }
 
 /** Returns null if the file's format or size doesn't suit a design. */
@@ -18,6 +21,9 @@ export function toDesignImage(data: string): DesignImage | null {
   const image = header && { id: "embedded", ...header, data };
   return image && checkImageLimits(image) === null ? image : null;
 }
+
+/** A smaller image would be unrecognizable. */
+const minRedrawnBytes = 5_000;
 
 /** Returns at most as many images as a design can have. */
 export function findImagesToRedraw({ components, decorations = [] }: ImportedGraph): readonly ImageToRedraw[] {
@@ -30,7 +36,10 @@ export function findImagesToRedraw({ components, decorations = [] }: ImportedGra
     if (data === undefined || toDesignImage(data) !== null) return [];
     return { data, drawnSide: maxOf(uses, ({ box }) => Math.max(box.width, box.height), 0) };
   });
-  return found.slice(0, limits.images);
+  const kept = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
+  const redrawn = found.slice(0, limits.images);
+  const share = Math.floor((limits.imagesBytes - totalImageBytes(kept)) / redrawn.length);
+  return redrawn.map((image) => ({ ...image, maxBytes: clamp(share, minRedrawnBytes, limits.imageBytes) }));
 }
 
 /** @param redrawn the file to use instead of each embedded one, both in base64 */

@@ -14,7 +14,7 @@ import {
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/geometry/shown-size.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { mergeImages } from "#src/core/design/images.ts";
+import { formatImageSize, mergeImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { columnGap } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
@@ -143,7 +143,8 @@ export function placeOriginal(
   const kept: readonly Annotation[] = rows.limit([...annotations.values()], limits.annotations, "annotations");
   if (images.rejected.size > 0) {
     const count = formatQuantity(images.rejected.size, "embedded image");
-    rows.warn({ message: `Can't show ${count}. A design takes up to ${limits.images} small PNG or JPEG images.` });
+    const total = formatImageSize(limits.imagesBytes);
+    rows.warn({ message: `Can't show ${count}. A design takes up to ${total} of PNG or JPEG images.` });
   }
   return { ...settled, annotations: keyBy(kept, ({ id }) => id), images: images.design.images };
 }
