@@ -17,7 +17,9 @@ interface RecognizedName {
 /** Returns the component type and standard spelling for a name. If `isGroup` is true, only container types match. */
 export function recognizeName(text: string, isGroup = false): RecognizedName {
   const { kind, containerKind } = parseName(text);
-  return { kind: isGroup ? containerKind : kind, name: normalizeSpelling(text) };
+  // The term "us-east" is a region, but "us-east-1a" is a zone.
+  const namesGroup = isGroup || (kind !== null && containerKind !== null && kindDirectory.isContainer(kind));
+  return { kind: namesGroup ? containerKind : kind, name: normalizeSpelling(text) };
 }
 
 /**

@@ -85,3 +85,7 @@ test.each([
   expect(design.nodes.get("foo")).toMatchObject({ name, kind });
   expect(notice?.action).toBeUndefined();
 });
+
+test("makes a zone of a new container that has a zone's code as its name", () => {
+  expect(kindOf(sessionAfterRename("area (boundary) { api }", "area", "us-east-1a"), "area")).toBe("availability-zone");
+});
