@@ -1,7 +1,10 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { type ComponentEntry, searchComponents } from "#src/core/component-api/component-search.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { createNode } from "#src/editor/shared/components/node-creation.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -105,6 +108,11 @@ interface EntryButtonProps extends Pick<ComponentListProps, "onDrop"> {
 
 function EntryButton({ entry, isTabStop, onDrop }: EntryButtonProps): ReactElement {
   const { choice, title, hint, summary } = entry;
+  // A product has the icon that it gets on the canvas.
+  const node = useMemo(
+    () => ((choice.preset ?? choice.product) ? createNode(emptyDesign(), choice, zeroPoint, null) : undefined),
+    [choice],
+  );
   return (
     <button
       type="button"
@@ -114,7 +122,7 @@ function EntryButton({ entry, isTabStop, onDrop }: EntryButtonProps): ReactEleme
       tabIndex={isTabStop ? 0 : -1}
       title={summary}
     >
-      <ComponentTile kind={choice.kind} size={24} variant="soft" />
+      <ComponentTile kind={choice.kind} node={node} size={24} variant="soft" />
       <span>
         {title}
         {hint === "" ? null : <span className={styles["hint"]}>{hint}</span>}

@@ -1,6 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { palettes, swatchOf } from "#src/analysis/appearance/palette.ts";
+import { providerStyleOf } from "#src/analysis/appearance/provider-style.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import { attachedItemId } from "#src/core/design/annotations.ts";
@@ -83,7 +84,9 @@ export function buildExportCanvas(input: ExportInput) {
     const subtitle = subtitleOf(outlineNode.node);
     const product = subtitle.includes(outlineNode.product) ? "" : outlineNode.product;
     const details = joinNonEmpty([product, subtitle, outside && `+${outside.length} outside`], ", ");
-    return toNodeShape(outlineNode, box, details);
+    const shape = toNodeShape(outlineNode, box, details);
+    const { color, dash } = providerStyleOf(design, outlineNode.node) ?? {};
+    return { ...shape, style: { ...definedFields({ color, dash }), ...shape.style } };
   });
 
   const routes = routeScene(scene, catalog);

@@ -1,3 +1,4 @@
+import { type Provider, providers } from "#src/analysis/appearance/provider-style.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
@@ -6,10 +7,10 @@ import { callerRoles, everydayTitles, optionalSuffixes, otherNames } from "./ico
 import { iconTitles } from "./logo-index.ts";
 import logoProducts from "./logo-products.json" with { type: "json" };
 
-export type IconSet = "aws" | "azure" | "gcp" | "tech";
+export type IconSet = Provider | "tech";
 
 export function iconSetOf(id: string): IconSet {
-  return (["aws", "azure", "gcp"] as const).find((set) => id.startsWith(`${set}:`)) ?? "tech";
+  return providers.find((set) => id.startsWith(`${set}:`)) ?? "tech";
 }
 
 const setsByVendor: ReadonlyMap<string, IconSet> = new Map([
@@ -21,15 +22,27 @@ const setsByVendor: ReadonlyMap<string, IconSet> = new Map([
   ["google", "gcp"],
 ]);
 
+export function vendorTokensOf(set: IconSet): readonly string[] {
+  const words = [...setsByVendor.keys()].filter((word) => setsByVendor.get(word) === set);
+  return set === "gcp" ? [...words, "cloud"] : words;
+}
+
 const connectives = /^(?:and|for|of|on|to)$/;
 
 const allTokensOf = (text: string): string[] => toTokens(separateCamelCase(text)).map(singular);
 
 /** A vendor's name selects the set, so it's not in the name within the set. */
-function tokensOf(text: string, set: IconSet): string[] {
+export function tokensOf(text: string, set: IconSet): string[] {
   const words = allTokensOf(text).filter((word) => !connectives.test(word));
   const own = words.filter((word) => setsByVendor.get(word) !== set);
   return own.length === 0 ? words : own;
+}
+
+/** Returns a title's initials, with and without the vendor's: "ks" and "aks". */
+export function initialsOf(words: readonly string[], set: IconSet): readonly string[] {
+  const initials = words.map((word) => word[0]).join("");
+  const prefixes = ["", set.charAt(0), ...(set === "gcp" && initials.length > 2 ? ["cloud"] : [])];
+  return words.length < 2 ? [] : prefixes.map((prefix) => prefix + initials);
 }
 
 /** How an icon matches a key, from best to worst. */
@@ -58,9 +71,7 @@ function buildIndex() {
       add(id, ranks.shortened, words.slice(0, end));
     // Google writes its names both with and without "Cloud".
     if (set === "gcp") add(id, ranks.shortened, words[0] === "cloud" ? words.slice(1) : ["cloud", ...words]);
-    const initials = words.map((word) => word[0]).join("");
-    const prefixes = ["", set.charAt(0), ...(set === "gcp" && initials.length > 2 ? ["cloud"] : [])];
-    for (const key of prefixes.map((prefix) => prefix + initials)) if (key.length > 2) add(id, ranks.initials, [key]);
+    for (const key of initialsOf(words, set)) if (key.length > 2) add(id, ranks.initials, [key]);
   }
   for (const [table, rank] of [
     [otherNames, ranks.otherName],
@@ -111,6 +122,10 @@ function findInSet(name: string, set: IconSet): string | undefined {
 
 const isVague = (word: string): boolean => word === "cloud" || optionalSuffixes.has(word);
 
+/** People name their own services in this way, as in "Location service". */
+const isOwnService = (words: readonly string[]): boolean =>
+  words.length === 2 && /^(?:service|api)$/.test(words[1] ?? "");
+
 /** Without a vendor, only a proper name matches: "Cloud Armor", but neither "Load Balancer" nor "Location service". */
 function findProperName(name: string): string | undefined {
   const words = tokensOf(name, "tech");
@@ -119,11 +134,10 @@ function findProperName(name: string): string | undefined {
   if (spelled !== undefined || getIndex().roleKeys.has(key) || everydayTitles.has(key)) return spelled;
   const typed = name.split(/\s+/).filter((word) => !connectives.test(word));
   const isCapitalized = typed.every((word) => !/^\p{Ll}/u.test(word));
-  const isOwnService = words.length === 2 && /^(?:service|api)$/.test(words[1] ?? "");
   const matches = matchesOf(words).filter(({ set, rank }) => {
     // Whether a product's name selects its logo depends on the component's type. See `iconIdOf`.
     if (rank === ranks.otherName || (rank === ranks.product && set === "tech")) return false;
-    if (typed.length > 1) return isCapitalized && !isOwnService && (rank !== ranks.initials || set === "gcp");
+    if (typed.length > 1) return isCapitalized && !isOwnService(words) && (rank !== ranks.initials || set === "gcp");
     if (rank === ranks.initials) return set === "aws" && name === key.toUpperCase();
     // Most of Azure's one-word titles are symbols of its portal, such as "Download".
     if (set === "azure") return words.length > 1 && isCapitalized;
@@ -155,6 +169,22 @@ function findVendorProduct(name: string, words: readonly string[], set: IconSet)
   const isEveryday = tokensOf(name, set).every((word) => everydayTitles.has(word) || setsByVendor.has(word));
   const isTitle = matchesOf(tokensOf(name, set)).some((match) => match.set === set);
   return namesCloud || isTitle || !isEveryday ? findInSet(name, set) : undefined;
+}
+
+/** The AWS set also has general symbols, such as "Database". */
+const generalSymbol = /^aws:(?!AWS|Amazon|Elastic)/;
+
+/** Returns the provider's service that has exactly this name, such as "Transit gateway" or "KMS". */
+export function findServiceId(name: string, provider: Provider): string | undefined {
+  const words = tokensOf(name, provider);
+  const key = words.join("");
+  if (everydayTitles.has(key) || isVague(key)) return undefined;
+  return matchesOf(words).find(({ id, set, rank }) => {
+    if (set !== provider || generalSymbol.test(id)) return false;
+    if (rank === ranks.otherName || rank === ranks.product) return true;
+    if (rank === ranks.initials) return set !== "azure" && name === key.toUpperCase();
+    return !isOwnService(words) && (words.length > 1 || (set !== "azure" && rank === ranks.title));
+  })?.id;
 }
 
 const found = new GenerationalCache<{ readonly id: string | undefined }>(4000);

@@ -1,15 +1,22 @@
 import { productsOf } from "#src/analysis/appearance/products-of.ts";
+import {
+  type Provider,
+  providerNamedIn,
+  providerOf,
+  providerStyleOf,
+} from "#src/analysis/appearance/provider-style.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isImageRef } from "#src/core/design/file/image-refs.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { isOutlinedShape } from "#src/core/design/style/shapes.ts";
+import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
 import { getOrCreate, lookUpAll } from "#src/core/util/collections.ts";
-import { findIconId, iconSetOf } from "./find-icon-id.ts";
+import { findIconId, findServiceId, iconSetOf } from "./find-icon-id.ts";
 import type { LogoArtwork } from "./logo-artwork.ts";
 import { iconTitles } from "./logo-index.ts";
 import logoProducts from "./logo-products.json" with { type: "json" };
+import { serviceIconOf } from "./provider-services.ts";
 
 export interface Logo extends LogoArtwork {
   /** Valid as an XML ID. */
@@ -36,16 +43,41 @@ const iconsByProduct: ReadonlyMap<string, string> = new Map(
   Object.entries(logoProducts).flatMap(([id, products]) => products.map((product) => [product, id] as const)),
 );
 
-/**
- * Returns the icon that the user chose, or else that of the name or product. A cloud service comes before the software
- * that it runs, as in "Cloud SQL for PostgreSQL". An unknown ID, such as one from a later release, counts as unset.
- */
-export function iconIdOf(node: DesignNode, kind: ComponentKind): string | null {
-  if (node.icon === "none" || isOutlinedShape(node)) return null;
-  if (node.icon !== undefined && iconTitles.has(node.icon)) return node.icon;
+/** A cloud service comes before the software that it runs, as in "Cloud SQL for PostgreSQL". */
+function namedIconOf(node: DesignNode, kind: ComponentKind): string | null {
   const named = findIconId(recordName(node));
   if (named !== null && iconSetOf(named) !== "tech") return named;
   return lookUpAll(iconsByProduct, productsOf(node, kind))[0] ?? named;
+}
+
+/** A provider supplies the icon unless the name says that the component is something else, such as Kafka or S3. */
+function iconInProvider(node: DesignNode, kind: ComponentKind, provider: Provider): string | null {
+  const name = recordName(node);
+  const named = namedIconOf(node, kind);
+  const namedSet = named && iconSetOf(named);
+  if (namedSet === provider || namedSet === "tech" || (providerNamedIn(name) ?? provider) !== provider) return named;
+  const isProduct = productsOf(node, kind).length > 0;
+  return findServiceId(name, provider) ?? (isProduct ? undefined : serviceIconOf(kind.id, provider)) ?? named;
+}
+
+const defaultIcons = new WeakMap<DesignNode, Map<Provider | undefined, { readonly id: string | null }>>();
+
+/**
+ * Returns the icon that the user chose, or else that of the name, product, or provider. An unknown ID, such as one from
+ * a later release, counts as unset.
+ * @param design omit it for a node that isn't in a design
+ */
+export function iconIdOf(node: DesignNode, kind: ComponentKind, design?: Design): string | null {
+  if (node.icon === "none" || isOutlinedShape(node)) return null;
+  if (node.icon !== undefined && iconTitles.has(node.icon)) return node.icon;
+  // An imported outline shows only what its author drew.
+  if (node.outline !== undefined) return null;
+  const style = design && providerStyleOf(design, node);
+  if (style !== undefined) return (style.isIconWeak ? findIconId(recordName(node)) : null) ?? style.icon ?? null;
+  const provider = design && !isShape(node) ? providerOf(design, node) : undefined;
+  const find = () => ({ id: provider === undefined ? namedIconOf(node, kind) : iconInProvider(node, kind, provider) });
+  const byProvider = getOrCreate(defaultIcons, node, () => new Map());
+  return getOrCreate(byProvider, provider, find).id;
 }
 
 const imageLogos = new WeakMap<DesignImage, Logo>();
@@ -62,5 +94,5 @@ function toImageLogo(image: DesignImage): Logo {
 export function findLogo(design: Design, logos: Logos | undefined, node: DesignNode, kind: ComponentKind): Logo | null {
   const image = design.images.get(node.image ?? "");
   if (image !== undefined && !isImageRef(image.data)) return getOrCreate(imageLogos, image, () => toImageLogo(image));
-  return logos?.get(iconIdOf(node, kind) ?? "") ?? null;
+  return logos?.get(iconIdOf(node, kind, design) ?? "") ?? null;
 }

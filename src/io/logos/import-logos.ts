@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { shapeNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { iconIdOf, type Logo, type Logos, toLogos } from "./find-logo.ts";
 import { iconTitles, shardSize } from "./logo-index.ts";
 import { shardLoaders } from "./logo-loaders.ts";
@@ -27,21 +27,17 @@ export async function importIcon(id: string): Promise<void> {
   });
 }
 
+function iconIdsIn(design: Design): readonly string[] {
+  const shapes = allAnnotations(design).flatMap((annotation) => shapeNodeOf(annotation) ?? []);
+  return [...design.nodes.values(), ...shapes].flatMap((node) => {
+    const kind = catalog.get(node.kind);
+    return (kind && iconIdOf(node, kind, design)) ?? [];
+  });
+}
+
 /** Downloads and returns the icons of some designs. */
 export async function importLogos(...designs: readonly Design[]): Promise<Logos> {
-  // Versions of one design share most of their nodes.
-  const nodes = unique(
-    designs.flatMap((design) => [
-      ...design.nodes.values(),
-      ...allAnnotations(design).flatMap((annotation) => shapeNodeOf(annotation) ?? []),
-    ]),
-  );
-  const ids = new Set(
-    nodes.flatMap((node) => {
-      const kind = catalog.get(node.kind);
-      return (kind && iconIdOf(node, kind)) ?? [];
-    }),
-  );
+  const ids = new Set(designs.flatMap(iconIdsIn));
   await Promise.all([...ids].map(importIcon));
   return new Map([...loaded].filter(([id]) => ids.has(id)));
 }

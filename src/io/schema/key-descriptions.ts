@@ -203,7 +203,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.product":
     "Product that the component runs, such as PostgreSQL. It selects the logo, and affects metrics only as the preset of an imported component. A product in the name overrides the logo.",
   "nodes.icon":
-    'Icon of a card or group, such as aws:AWSLambda, azure:key-vaults, gcp:cloud-sql, or logos:redis. "none" shows the icon of the component type. Default, also for an unknown ID: the icon of the name or product.',
+    'Icon of a card or group, such as aws:AWSLambda, azure:key-vaults, gcp:cloud-sql, or logos:redis. "none" shows the icon of the component type. Default, also for an unknown ID: the icon of the name, the product, or the provider around it.',
   "nodes.image": "ID of the entry in images that replaces the icon.",
   "nodes.cardStyle":
     '"icon" draws a large icon with the name below it. Set size too, such as 136 × 128. Default: card.',

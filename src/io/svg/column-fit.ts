@@ -21,9 +21,11 @@ export function columnZoomOf({ width }: Size, isSketch: boolean): number {
 /** A name is 10 px in a column at this fraction of the diagram's width, with margins and labels that stick out. */
 const legibleNameFraction = 10 / 750;
 
+export const legibleSizeOf = ({ width }: Size): number => Math.ceil(legibleNameFraction * width);
+
 /** Returns the one font size of all icons' names: as large as the column or the level needs, if there's space. */
 export function iconNameSizeOf(scene: Scene, level: NodeDetailLevel, fitsColumn: boolean): number {
-  const wanted = fitsColumn ? Math.ceil(legibleNameFraction * scene.bounds.width) : iconNameSizes[level];
+  const wanted = fitsColumn ? legibleSizeOf(scene.bounds) : iconNameSizes[level];
   return wanted <= iconNameSize ? iconNameSize : Math.min(wanted, largestNameSize(scene));
 }
 

@@ -207,7 +207,7 @@ export function diagramAppearance(
     },
     drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {
       const group = kind.isContainer ? groupOf(node) : undefined;
-      const logo = findLogo(design, logos, node, kind);
+      const logo = findLogo(design, logos, design.nodes.get(node.id) ?? node, kind);
       const card = group?.card ?? cardOf(node, kind);
       const ids = [node.id, ...idsOf(groups.members.get(node.id) ?? [])];
       return { node, logo, group, card: shownJourney && card.isAnalyzed ? journeyCard(card, shownJourney, ids) : card };

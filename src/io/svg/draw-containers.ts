@@ -3,9 +3,10 @@ import { detailLevelAt } from "#src/analysis/appearance/card-layout.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
 import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { providerStyleOf } from "#src/analysis/appearance/provider-style.ts";
 import { titleLogoScale } from "#src/analysis/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
-import type { Position } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {
   fitTitleSize,
@@ -18,10 +19,12 @@ import {
 } from "#src/core/design/geometry/container-title.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
+import { childrenOf } from "#src/core/design/queries.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { findLogo, type Logo, type Logos } from "../logos/find-logo.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBareLogo } from "./draw-tile.ts";
+import { enlargeTitle, type PlacedTitle } from "./enlarge-title.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { baselineAt, num, svgText } from "./svg-text.ts";
@@ -29,7 +32,11 @@ import { baselineAt, num, svgText } from "./svg-text.ts";
 interface ContainerOptions {
   readonly catalog: Catalog;
   readonly isContainer: IsContainer;
+  /** The whole diagram, whose containers decide the provider of a selection too. */
+  readonly design: Design;
   readonly zoom: number;
+  /** Titles grow to this size if they have the space. */
+  readonly legibleSize: number;
   readonly logos: Logos | undefined;
   /** The routes that titles avoid. */
   readonly lines: readonly (readonly Position[])[];
@@ -44,39 +51,67 @@ interface DrawnContainer {
   readonly severity: Severity | null;
 }
 
+/** Places a title as the canvas does. */
+function placeTitle(
+  box: Box,
+  title: string,
+  size: number,
+  hasIcon: boolean,
+  routes: ContainerOptions["lines"],
+): PlacedTitle {
+  const { lines, fontSize, lineHeight } = layoutTitle(box.width, title, size);
+  const bounds = titleBox(box, title, size, routes);
+  const { x, y } = bounds;
+  const middle = lines.length > 1 ? box.y + titleBand.middle : y + size - baselineAt(0, size);
+  const top = middle - (lines.length * lineHeight) / 2;
+  const logoSide = titleLogoScale * size;
+  return {
+    bounds,
+    lines: lines.map((text, index) => ({ text, baseline: baselineAt(top + (index + 0.5) * lineHeight, fontSize) })),
+    fontSize,
+    textX: x + (hasIcon ? titleIconWidth(size) : 0),
+    logo: { x: x + size - logoSide, y: y + 2 + (size - logoSide) / 2, width: logoSide, height: logoSide },
+    glyph: { x, y: y + 2, width: size, height: size },
+  };
+}
+
+function drawGlyph({ x, y, width }: Box, kind: string, ink: string): string {
+  const strokes = iconStrokes(icons.get(kind) ?? "", ink);
+  return `<g transform="translate(${num(x)} ${num(y)}) scale(${num(width / 24)})">${strokes}</g>`;
+}
+
 export function drawContainers(scene: Scene, options: ContainerOptions, palette: DiagramPalette): DrawnContainer[] {
-  const { catalog, isContainer, zoom, lines, severityOf } = options;
+  const { catalog, isContainer, design, zoom, legibleSize, lines, severityOf } = options;
+  const boxes = new Map([...scene.nodeBoxes, ...scene.containers.map(({ id, box }) => [id, box] as const)]);
   return scene.containers.flatMap(({ id, box, depth }) => {
     const node = scene.design.nodes.get(id);
     if (node === undefined || isHiddenGroup(node)) return [];
     const isOuter = hasInnerContainer(scene.design, id, isContainer);
-    const context = { box, kind: catalog.get(node.kind), isOuter, lineWidth: 1 / zoom };
+    // A selection's copy of a node can have lost its parent.
+    const original = design.nodes.get(id) ?? node;
+    const providerStyle = providerStyleOf(design, original);
+    const context = { box, kind: catalog.get(node.kind), isOuter, lineWidth: 1 / zoom, providerStyle };
     const { body, name, ink, isBold, hasIcon } = containerAppearance(node, context, palette);
     const size = fitTitleSize(box.width, name, titleSizes[detailLevelAt(zoom)]);
-    const logo = context.kind ? findLogo(scene.design, options.logos, node, context.kind) : null;
-    const indent = hasIcon || logo ? titleIconWidth(size) : 0;
-    const title = titleTextOf(name, node.description);
-    const { lines: titleLines, fontSize, lineHeight } = layoutTitle(box.width, title, size);
-    const titleBounds = titleBox(box, title, size, lines);
-    const { x, y } = titleBounds;
-    const middle = titleLines.length > 1 ? box.y + titleBand.middle : y + size - baselineAt(0, size);
-    const top = middle - (titleLines.length * lineHeight) / 2;
-    const text = titleLines.map((line, index) => {
-      const baseline = baselineAt(top + (index + 0.5) * lineHeight, fontSize);
-      return svgText(x + indent, baseline, line, { size: fontSize, ink, isStrong: isBold });
-    });
-    const icon = iconStrokes(icons.get(node.kind) ?? "", ink);
-    const logoSide = titleLogoScale * size;
+    const logo = context.kind ? findLogo(design, options.logos, original, context.kind) : null;
+    const members = childrenOf(scene.design, id).flatMap((child) => boxes.get(child.id) ?? []);
+    const space = { container: box, members, routes: lines, hasIcon: hasIcon || logo !== null };
+    const usual = placeTitle(box, titleTextOf(name, node.description), size, space.hasIcon, lines);
+    const canGrow = legibleSize > titleSizes.small && node.description === undefined;
+    const enlarged = canGrow ? enlargeTitle(name, legibleSize, space) : usual;
+    const title = enlarged.fontSize >= usual.fontSize ? enlarged : usual;
+    const textStyle = { size: title.fontSize, ink, isStrong: isBold && !canGrow };
+    const { x, y, width } = title.bounds;
     const severity = severityOf(id);
     const svg = [
       "<g>",
       marksToSvg([body]),
-      logo ? drawBareLogo(x + size - logoSide, y + 2 + (size - logoSide) / 2, logoSide, logo, palette) : "",
-      hasIcon && !logo ? `<g transform="translate(${num(x)} ${num(y + 2)}) scale(${num(size / 24)})">${icon}</g>` : "",
-      ...text,
-      severity === null ? "" : drawRiskIcon({ x: x + titleBounds.width + 6, y: y + 2 }, severity, palette),
+      logo ? drawBareLogo(title.logo.x, title.logo.y, title.logo.width, logo, palette) : "",
+      hasIcon && !logo ? drawGlyph(title.glyph, node.kind, ink) : "",
+      ...title.lines.map(({ text, baseline }) => svgText(title.textX, baseline, text, textStyle)),
+      severity === null ? "" : drawRiskIcon({ x: x + width + 6, y: y + 2 }, severity, palette),
       "</g>",
     ].join("");
-    return { svg, depth, titleBounds, logo, severity };
+    return { svg, depth, titleBounds: title.bounds, logo, severity };
   });
 }

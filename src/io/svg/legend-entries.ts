@@ -1,4 +1,3 @@
-import type { CardAppearance } from "#src/analysis/appearance/card-appearance.ts";
 import { riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/analysis/appearance/edge-appearance.ts";
@@ -14,6 +13,7 @@ import { formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { DrawnEdge } from "./diagram-appearance.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBars } from "./draw-card-metrics.ts";
+import type { DrawnCard } from "./draw-tile.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { num, svgRect } from "./svg-text.ts";
 import { drawOutsideCount, outsideLabel } from "./view-labels.ts";
@@ -21,7 +21,7 @@ import { drawOutsideCount, outsideLabel } from "./view-labels.ts";
 /** The parts of a diagram that a legend explains. */
 interface LegendSubjects {
   readonly level: NodeDetailLevel;
-  readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
+  readonly cards: readonly (DrawnCard & { readonly severity: Severity | null })[];
   readonly containers: readonly { readonly severity: Severity | null }[];
   readonly edges: readonly DrawnEdge[];
   readonly widthKey: readonly WidthKeyEntry[];
@@ -72,8 +72,22 @@ function usedKeys<Key extends string>(labels: Readonly<Record<Key, string>>, val
 function meaningfulStrokes(edges: readonly DrawnEdge[]): readonly string[] {
   const borrowed = new Set<unknown>(edges.map(({ edge, strokeStyle }) => edge.dash !== strokeStyle && edge.dash));
   // A shape's connection is solid, but it isn't a call.
-  const explained = edges.filter(({ edge, strokeStyle }) => !edge.drawnOnly || strokeStyle === "dotted");
+  const calls = edges.filter(({ edge, strokeStyle }) => !edge.drawnOnly || strokeStyle === "dotted");
+  // A line that's down has its own pattern.
+  const explained = calls.filter(({ line }) => line.state !== "down");
   return explained.map(({ edge, strokeStyle }) => edge.dash ?? strokeStyle).filter((pattern) => !borrowed.has(pattern));
+}
+
+/** Returns the categories whose shapes a component shows. A bare logo or an imported outline replaces the shape. */
+function drawnCategories({ node, card, logo, group }: DrawnCard): readonly CardCategory[] {
+  if (group !== undefined) return [card.category, ...group.contents.map(({ category }) => category)];
+  const isReplaced = node.outline !== undefined || (node.cardStyle === "icon" && logo !== null);
+  return isReplaced ? [] : [card.category];
+}
+
+function isStacked({ node, card, group }: DrawnCard): boolean {
+  const isCard = group !== undefined || (node.cardStyle !== "icon" && node.outline === undefined);
+  return isCard && card.state !== "down" && !card.isAnalyzed && sheetCount(card.machineCount) > 0;
 }
 
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
@@ -98,7 +112,7 @@ export function legendEntries(
   const hasWidths = edges.some(({ line }) => line.ink === "flow");
   const sampleWidth = (style: DrawnEdge["strokeStyle"]): number | undefined =>
     hasWidths && (style === "solid" || style === "dashed") ? 3 : undefined;
-  const categories = cards.map(({ card }) => card.category);
+  const categories = cards.flatMap(drawnCategories);
   const strokeStyles = meaningfulStrokes(edges);
   const barStates = cards.flatMap(({ card }) =>
     card.journeyRole ? [] : (card.shardBars ?? [card.bar]).map((bar) => bar?.state),
@@ -112,9 +126,7 @@ export function legendEntries(
       isRequired: true,
     })),
     ...usedKeys(categoryLabels, categories).map((category) => categoryEntry(category, palette)),
-    hasMetricText(level) &&
-      cards.some(({ card }) => card.state !== "down" && !card.isAnalyzed && sheetCount(card.machineCount) > 0) &&
-      stackEntry(palette),
+    hasMetricText(level) && cards.some(isStacked) && stackEntry(palette),
     ...usedKeys(strokeLabels, strokeStyles).map((strokeStyle) =>
       line(strokeLabels[strokeStyle], lineAppearance({}, strokeStyle, "normal", sampleWidth(strokeStyle))),
     ),

@@ -39,7 +39,7 @@ import type { Severity } from "#src/core/results/finding.ts";
 import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { printOutgoingDesign } from "../outgoing-design.ts";
-import { columnLevelOf, columnZoomOf, iconNameSizeOf } from "./column-fit.ts";
+import { columnLevelOf, columnZoomOf, iconNameSizeOf, legibleSizeOf } from "./column-fit.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, drawEnlargedNote } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
@@ -188,9 +188,10 @@ export function drawDiagram(
   const severityOf = (id: string): Severity | null =>
     level === "tiny" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
+  const legibleSize = fitsColumn ? legibleSizeOf(scene.bounds) : 0;
   const containers = drawContainers(
     scene,
-    { logos: options.logos, catalog, isContainer, zoom, lines, severityOf },
+    { logos: options.logos, catalog, isContainer, design, zoom, legibleSize, lines, severityOf },
     backdrop,
   );
   const edges = Array.from(groups.design.edges.values(), (edge) => appearance.drawnEdge(edge, textScale, !isOverview));
@@ -293,7 +294,7 @@ export function drawDiagram(
     level,
     cards: cards.filter(({ node }) => !isShape(node)),
     containers,
-    edges,
+    edges: edges.filter(({ edge }) => routes.has(edge.id)),
     widthKey: appearance.widthKey.map(({ rate, width }) => ({
       rate,
       width: strokeWidthAt(width, 1 / zoom) / legendScale,

@@ -17,6 +17,7 @@ import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { isGroup } from "../is-group.ts";
 import { type DiagramPalette, swatchOf } from "../palette.ts";
+import type { ProviderStyle } from "../provider-style.ts";
 import { type Mark, mark } from "./mark.ts";
 import { layoutMarks } from "./text-marks.ts";
 
@@ -124,6 +125,7 @@ interface ContainerContext {
   /** See `hasInnerContainer`. */
   readonly isOuter: boolean;
   readonly lineWidth: number;
+  readonly providerStyle: ProviderStyle | undefined;
 }
 
 const washOpacities = { 1: 0, 2: 0.25, 3: 0.35 } as const;
@@ -136,14 +138,18 @@ export function hasInnerContainer(design: Design, id: string, isContainer: IsCon
 /** Returns a container's body and the style of its title. */
 export function containerAppearance(
   node: DesignNode,
-  { box, kind, isOuter, lineWidth }: ContainerContext,
+  { box, kind, isOuter, lineWidth, providerStyle }: ContainerContext,
   palette: DiagramPalette,
 ): ContainerAppearance {
   const isOutline = kind?.wash === 1;
-  const { highlight, dash = isOutline ? "dashed" : "solid", name = kind?.title ?? node.id } = node;
-  const swatch = highlight && swatchOf(highlight, palette);
+  const name = node.name ?? kind?.title ?? node.id;
+  const dash = node.dash ?? providerStyle?.dash ?? (isOutline ? "dashed" : "solid");
+  const color = node.highlight ?? providerStyle?.color;
+  const swatch = color && swatchOf(color, palette);
+  const isFilled = node.highlight !== undefined || providerStyle?.isFilled === true;
+  const fillOpacity = isOuter ? 0.25 : 0.6;
   const paint = swatch
-    ? { fill: swatch.fill, fillOpacity: isOuter ? 0.25 : 0.6, strokeOpacity: 0.6 }
+    ? { fill: swatch.fill, fillOpacity: isFilled ? fillOpacity : 0, strokeOpacity: isFilled ? 0.6 : 0.85 }
     : { fill: palette.panel, fillOpacity: washOpacities[kind?.wash ?? 3] };
   const line = border(swatch?.ink ?? palette.containerLine, lineWidth, dash);
   return {
@@ -151,6 +157,8 @@ export function containerAppearance(
     name,
     ink: swatch?.ink ?? palette.muted,
     isBold: swatch !== undefined,
-    hasIcon: !isGroup(node),
+    // A provider draws some containers, such as a zone, with only a title.
+    hasIcon:
+      !isGroup(node) && (providerStyle === undefined || providerStyle.icon !== undefined || node.icon === "none"),
   };
 }

@@ -58,6 +58,11 @@ export function titleBox(container: Box, title: string, size: number, routes: It
     width: Math.min(availableWidth, titleIconWidth(fontSize) + textWidth(title, fontSize, isLarge ? 600 : 400)),
     height: size + 5,
   };
+  return clearOfLines(defaultBox, availableWidth, routes);
+}
+
+/** Moves a title right until no line crosses it, if it then ends within `availableWidth` of where it started. */
+export function clearOfLines(defaultBox: Box, availableWidth: number, routes: Iterable<readonly Position[]>): Box {
   const blockedSpans = crossingsOf(defaultBox, routes);
   for (const { width } of [withBadge(defaultBox), defaultBox]) {
     let x = defaultBox.x;

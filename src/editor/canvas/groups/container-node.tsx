@@ -5,6 +5,7 @@ import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
 import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
+import { providerStyleOf } from "#src/analysis/appearance/provider-style.ts";
 import { fitTitleSize, layoutTitle, titleSizes, titleTextOf } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
@@ -50,13 +51,20 @@ export const ContainerNode = memo(function ContainerNode({
   const isTarget = useCanvas(({ dropTarget, connection }) => dropTarget === id || connection?.hoveredNodeId === id);
   const titleShift = useCanvas((state) => state.titleShifts.get(id) ?? 0);
   const isRenaming = useCanvas((state) => state.renaming === id);
+  const providerStyle = useSession(({ diagram }) => providerStyleOf(diagram, record));
+  const hasColor = (record.highlight ?? providerStyle) !== undefined;
   const isOuter = useSession(
-    ({ diagram }) =>
-      record.highlight !== undefined && hasInnerContainer(visibleSubset(diagram), id, kindDirectory.isContainer),
+    ({ diagram }) => hasColor && hasInnerContainer(visibleSubset(diagram), id, kindDirectory.isContainer),
   );
   // A 1 px border fades away when zoomed out.
   const lineWidth = hasMetricText(level) ? 1 : 2;
-  const context = { box: { x: 0, y: 0, width, height }, kind: catalog.get(record.kind), isOuter, lineWidth };
+  const context = {
+    box: { x: 0, y: 0, width, height },
+    kind: catalog.get(record.kind),
+    isOuter,
+    lineWidth,
+    providerStyle,
+  };
   const { body, name, ink, isBold, hasIcon } = containerAppearance(record, context, canvasPalette);
   const logoUrl = useLogoUrl(record, context.kind);
   const Icon = kindIcons.get(record.kind);

@@ -3,10 +3,15 @@ import { act, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { setIcon } from "#src/core/design/commands/set-icon.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
 import { iconCardSize } from "#src/core/design/node-sizes.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { selectedItems, styleSelection } from "#src/editor/session/style-actions.ts";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
@@ -54,4 +59,23 @@ test("an icon card's own image is exported and copied, and leaves with its last 
 
   act(() => void session.run("Set icon", setIcon, { ids, icon: null }));
   expect(session.getDesign().images.size).toBe(0);
+});
+
+function QueueTile() {
+  const queue = useSession(({ diagram }) => diagram.nodes.get("jobs"));
+  return <ComponentTile kind="queue" node={queue} size={24} className="queue" />;
+}
+
+test("a component's icon follows the name of a container around it", async () => {
+  const nodes = indexById<DesignNode>([
+    { id: "cloud", kind: "boundary", name: "Production" },
+    { id: "network", kind: "network", parent: "cloud" },
+    { id: "jobs", kind: "queue", parent: "network" },
+  ]);
+  const { session } = await renderEditor({ ...emptyDesign(), nodes }, { children: <QueueTile /> });
+  const logo = () => document.querySelector(".queue image");
+  act(() => void session.run("Rename", renameNode, { id: "cloud", name: "AWS" }));
+  await waitFor(() => expect(logo()).not.toBeNull(), { timeout: 30_000 });
+  act(() => void session.run("Rename", renameNode, { id: "cloud", name: "Staging" }));
+  expect(logo()).toBeNull();
 });

@@ -1,10 +1,11 @@
 import { type KeyboardEvent, type ReactElement, type UIEvent, useEffect, useMemo, useRef, useState } from "react";
+import { providerOf } from "#src/analysis/appearance/provider-style.ts";
 import { setIcon } from "#src/core/design/commands/set-icon.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { idsOf } from "#src/core/util/collections.ts";
 import { showLogos, useIconUrl } from "#src/editor/shared/components/use-logo.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { chooseImage } from "#src/editor/widgets/choose-files.ts";
 import { hasShortcutModifier } from "#src/editor/widgets/dom-events.ts";
@@ -31,7 +32,8 @@ export function IconPicker({ nodes, onClose }: IconPickerProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState("");
   const [set, setSet] = useState<IconSet | "all">("all");
-  const icons = useMemo(() => searchIcons(query, set), [query, set]);
+  const provider = useSession(({ diagram }) => nodes[0] && providerOf(diagram, nodes[0]));
+  const icons = useMemo(() => searchIcons(query, set, provider), [query, set, provider]);
   const focus = (selector: string): void => root.current?.querySelector<HTMLElement>(selector)?.focus();
   useEffect(() => root.current?.querySelector("input")?.focus(), []);
 

@@ -1,9 +1,10 @@
-import { useContext, useEffect, useState, useSyncExternalStore } from "react";
+import { useCallback, useContext, useEffect, useState, useSyncExternalStore } from "react";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isImageRef } from "#src/core/design/file/image-refs.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { addListener, callAll } from "#src/core/util/listeners.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { EditorContext } from "#src/editor/ui-store/use-session.ts";
 import {
   createPersistentToggle,
@@ -75,7 +76,11 @@ function subscribe(listener: () => void): () => void {
   return () => callAll(stops);
 }
 
-const subscribeToNothing = () => () => {};
+function onNodesChange(listener: () => void): (state: SessionState, before: SessionState) => void {
+  return (state, before) => {
+    if (state.diagram.nodes !== before.diagram.nodes) listener();
+  };
+}
 
 /** Returns an icon's image URL once it's downloaded, also if logos are off. */
 export function useIconUrl(id: string): string | null {
@@ -83,21 +88,29 @@ export function useIconUrl(id: string): string | null {
   return useSyncExternalStore(subscribe, () => iconUrlOf(id));
 }
 
-const iconIds = new WeakMap<DesignNode, { readonly id: string | null }>();
-
 /** Returns the image URL of a component's icon, or null if it has none or it's still downloading. */
 export function useLogoUrl(node: DesignNode | undefined, kind: ComponentKind | undefined): string | null {
-  const editor = useContext(EditorContext);
+  const session = useContext(EditorContext)?.session;
+  const hasNode = node !== undefined;
+  const isInContainer = node?.parent !== undefined;
+  const subscribeToIcon = useCallback(
+    (listener: () => void) => {
+      const stops = hasNode ? [subscribe(listener)] : [];
+      // A change to any container around a node can give it another provider.
+      if (isInContainer && session) stops.push(session.store.subscribe(onNodesChange(listener)));
+      return () => callAll(stops);
+    },
+    [session, hasNode, isInContainer],
+  );
   const readUrl = (): string | null => {
-    // An image and the node that shows it change in one edit, so the session needs no subscription.
-    const image = node?.image === undefined ? undefined : editor?.session.getDesign().images.get(node.image);
+    // An image and the node that shows it change in one edit, so the image needs no subscription.
+    const image = node?.image === undefined ? undefined : session?.getDesign().images.get(node.image);
     if (image !== undefined && !isImageRef(image.data))
       return getOrCreate(dataUrls, image, () => `data:${image.type};base64,${image.data}`);
-    const find = icons?.iconIdOf;
-    if (find === undefined || node === undefined || kind === undefined || !showLogos.isOn()) return null;
-    return iconUrlOf(getOrCreate(iconIds, node, () => ({ id: find(node, kind) })).id);
+    if (icons === null || node === undefined || kind === undefined || !showLogos.isOn()) return null;
+    return iconUrlOf(icons.iconIdOf(node, kind, session?.getDiagram()));
   };
-  return useSyncExternalStore(node === undefined ? subscribeToNothing : subscribe, readUrl, () => null);
+  return useSyncExternalStore(subscribeToIcon, readUrl, () => null);
 }
 
 function toDataUrl({ width, height, body }: Logo): string {
