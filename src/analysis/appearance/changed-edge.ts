@@ -4,5 +4,7 @@ export const changeColors = { new: "green", changed: "orange", gone: "grey" } as
 
 /** Gives a new or changed connection the color of its mark. */
 export function withChangeColor(edge: DesignEdge, changeType: keyof typeof changeColors | undefined): DesignEdge {
-  return changeType === undefined ? edge : { ...edge, color: changeColors[changeType] };
+  if (changeType === undefined) return edge;
+  const { strokeColor: _stroke, textColor: _text, ...uncolored } = edge;
+  return { ...uncolored, color: changeColors[changeType] };
 }

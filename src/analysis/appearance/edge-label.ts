@@ -1,7 +1,13 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelScaleOf, labelShapes, stepSize } from "#src/core/design/geometry/label-shapes.ts";
+import {
+  exactLabelShape,
+  type LabelShape,
+  labelScaleOf,
+  labelShapes,
+  stepSize,
+} from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -19,6 +25,8 @@ export interface EdgeLabel {
   readonly at: number | undefined;
   readonly scale: number;
   readonly stepScale: number;
+  /** True if the text is only a name with a stated font size. */
+  readonly isExact?: boolean;
   /** True if the text is only a rate, which the cards also show. */
   readonly isOptional?: boolean;
 }
@@ -46,12 +54,16 @@ export function edgeLabel(
   const text = joinNonEmpty([rate, label], ", ");
   const step = stepOfEdges(design, merged ?? [edge]);
   if (text + step === "") return null;
+  // A stated size applies to the author's text, and not to what the analysis adds.
+  const { fontSize, ...unsized } = edge;
+  const isExact = fontSize !== undefined && text === edge.name;
   return {
+    ...(isExact && { isExact }),
     text,
     name: edge.name,
     step,
     at: edge.labelAt,
-    scale: labelScaleOf(edge, minScale),
+    scale: labelScaleOf(isExact ? edge : unsized, minScale),
     stepScale: labelScaleOf(edge, minStepScale),
     isOptional: options.isQuiet && label === "",
   };
@@ -65,6 +77,7 @@ export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): strin
 
 export function edgeLabelShapes(label: EdgeLabel): readonly LabelShape[] {
   const { text, name, step, at, scale, stepScale, isOptional } = label;
+  if (label.isExact) return [{ ...exactLabelShape(text, scale), at, ...(step && { disc: stepSize(step, stepScale) }) }];
   const shapes = text === "" ? [{ lines: [], width: 0, height: 0, scale }] : labelShapes(text, scale, name);
   if (step === "") return shapes.map((shape) => ({ ...shape, at, ...(isOptional && { isOptional }) }));
   // The text beside a disc has no chip, so it needs less padding.

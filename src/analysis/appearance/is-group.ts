@@ -9,8 +9,10 @@ export function isGroup({ kind, settings }: DesignNode): boolean {
 
 /** A group without a style or a name of its own appears only while it or a member is selected. */
 export function isHiddenGroup(node: DesignNode): boolean {
-  const { name = "Group", highlight, dash, description, icon, image } = node;
+  const { name = "Group", highlight, dash, description, icon, image, outline } = node;
   return (
-    isGroup(node) && (highlight ?? dash ?? description ?? icon ?? image) === undefined && /^Group( \d+)?$/.test(name)
+    isGroup(node) &&
+    (highlight ?? dash ?? description ?? icon ?? image ?? outline) === undefined &&
+    /^Group( \d+)?$/.test(name)
   );
 }

@@ -5,11 +5,11 @@ import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/de
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { endAtLabel } from "#src/core/design/geometry/icon-box.ts";
 import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
-import type { Style, StyleValue } from "#src/core/design/style/style.ts";
+import type { ExactStyle, Style, StyleValue } from "#src/core/design/style/style.ts";
 import type { EdgeState } from "./edge-appearance.ts";
-import type { DiagramPalette } from "./palette.ts";
 
-export type Ink = keyof DiagramPalette;
+/** The name of a palette entry, or an exact color. See `resolveColor`. */
+export type Ink = string;
 
 /** How a connection or an arrow looks at 100% zoom. Lengths are in canvas units. */
 export interface LineAppearance {
@@ -40,7 +40,7 @@ const trafficDashes: Readonly<Record<string, readonly number[]>> = { dashed: [8,
  * @param trafficWidth See `trafficWidths`. It replaces the line's own weight.
  */
 export function lineAppearance(
-  style: Style,
+  style: Style & ExactStyle,
   mode: StrokeStyle,
   state: EdgeState,
   trafficWidth?: number,
@@ -58,8 +58,8 @@ export function lineAppearance(
   };
 }
 
-function plainAppearance(style: Style, mode: StrokeStyle, state: EdgeState): LineAppearance {
-  const { color, weight = "thin", dash = mode } = state === "down" ? ({ dash: "down" } as const) : style;
+function plainAppearance(style: Style & ExactStyle, mode: StrokeStyle, state: EdgeState): LineAppearance {
+  const { color, strokeColor, weight = "thin", dash = mode } = state === "down" ? ({ dash: "down" } as const) : style;
   // Round caps lengthen each dash by the line's width, so the gaps grow with it.
   const growth = 2 * (weights[weight] - weights.thin);
   const patterns: Partial<Record<typeof dash, number[]>> = {
@@ -69,10 +69,11 @@ function plainAppearance(style: Style, mode: StrokeStyle, state: EdgeState): Lin
   };
   const isHighlighted = state === "highlighted";
   const stateInk = isHighlighted ? "brand" : "connection";
-  const glowOpacity = color === undefined ? 0.11 : 0.3;
+  const ownInk = strokeColor ?? (color && `${color}Ink`);
+  const glowOpacity = ownInk === undefined ? 0.11 : 0.3;
   return {
     state,
-    ink: color === undefined ? stateInk : `${color}Ink`,
+    ink: ownInk ?? stateInk,
     glowOpacity: isHighlighted ? glowOpacity : 0,
     isFaded: false,
     width: weights[weight] + (isHighlighted ? highlightWidth : 0),
@@ -121,6 +122,6 @@ export function visiblePoints(
 }
 
 /** Returns the color of a label's text. */
-export function labelInk({ color }: Pick<DesignEdge, "color">): Ink {
-  return color === undefined ? "ink" : `${color}Ink`;
+export function labelInk({ color, textColor }: Pick<DesignEdge, "color" | "textColor">): Ink {
+  return textColor ?? (color === undefined ? "ink" : `${color}Ink`);
 }

@@ -1,4 +1,5 @@
 import type { Color } from "#src/core/design/style/style.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { CardCategory } from "./tile-shapes.ts";
 
 /** The light and dark colors of diagrams. A test checks that they match the editor's CSS. */
@@ -87,9 +88,11 @@ export function tokenOf(name: string): string {
   return `--${renamedTokens[name] ?? name.replace(/[A-Z]/g, "-$&").toLowerCase()}`;
 }
 
+const inEitherTheme = (light: string, dark: string): string => `var(--in-light, ${light}) var(--in-dark, ${dark})`;
+
 /** Follows the editor's theme and forced colors without a rerender. Style colors have no tokens in `tokens.css`. */
 export const canvasPalette: DiagramPalette = createPalette((name, [light, dark]) =>
-  /(?:Fill|Ink)$/.test(name) ? `var(--in-light, ${light}) var(--in-dark, ${dark})` : `var(${tokenOf(name)})`,
+  /(?:Fill|Ink)$/.test(name) ? inEitherTheme(light, dark) : `var(${tokenOf(name)})`,
 );
 
 /**
@@ -104,7 +107,25 @@ export const palettes: Readonly<Record<"light" | "dark" | "page", DiagramPalette
 
 /** Returns the CSS custom properties that the `page` palette needs, with one theme's colors. */
 export function colorProperties(theme: "light" | "dark"): string {
-  return Object.entries(palettes[theme])
+  const themeSwitch =
+    theme === "light" ? { "in-light": "initial", "in-dark": " " } : { "in-light": " ", "in-dark": "initial" };
+  return Object.entries({ ...palettes[theme], ...themeSwitch })
     .map(([name, color]) => `--${name}:${color}`)
     .join(";");
+}
+
+/** Inverts a color's brightness and keeps its hue, so that text keeps its contrast with the fill behind it. */
+function toDarkTheme(color: string): string {
+  const channels = [1, 3, 5].map((start) => Number.parseInt(color.slice(start, start + 2), 16));
+  const [red = 0, green = 0, blue = 0] = channels;
+  const shift = 255 - 2 * (0.213 * red + 0.715 * green + 0.072 * blue);
+  const inverted = channels.map((channel) => Math.round(20 + 0.86 * clamp(channel + shift, 0, 255)));
+  return `#${inverted.map((channel) => channel.toString(16)).join("")}`;
+}
+
+/** Returns the paint for the name of a palette entry, or for an exact color of the light theme, or for "none". */
+export function resolveColor(color: string, palette: DiagramPalette): string {
+  if (!color.startsWith("#")) return Reflect.get(palette, color) ?? color;
+  if (palette.panel.startsWith("var(")) return inEitherTheme(color, toDarkTheme(color));
+  return palette.panel === palettes.dark.panel ? toDarkTheme(color) : color;
 }

@@ -10,7 +10,7 @@ import type { EdgeEnds, StrokeStyle } from "#src/core/design/geometry/edge-ports
 import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";
-import { touchesShape } from "#src/core/design/style/shapes.ts";
+import { outlineOf, touchesShape } from "#src/core/design/style/shapes.ts";
 import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
@@ -25,7 +25,7 @@ export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds
   const { nodes, edges } = collapsedViewOf(design).design;
   return Array.from(edges.values(), (edge) => ({
     style: drawnStyleOf(design.shown?.main ?? design, catalog, edge.id),
-    shapes: { source: nodes.get(edge.source)?.shape, target: nodes.get(edge.target)?.shape },
+    shapes: { source: outlineOf(nodes.get(edge.source)), target: outlineOf(nodes.get(edge.target)) },
     icons: { source: iconBoxOf(nodes.get(edge.source)), target: iconBoxOf(nodes.get(edge.target)) },
     ...edge,
   }));

@@ -30,6 +30,8 @@ const countsByLabel: Readonly<Record<string, Count>> = {
     "weight",
     "heads",
     "shape",
+    "outline",
+    "fontSize",
     "icon",
     "cardStyle",
   ),

@@ -1,7 +1,7 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
-import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
+import { type Backdrop, stackOrderOf } from "#src/core/design/geometry/backdrops.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { type BoxesById, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
@@ -58,16 +58,17 @@ export function flowNodesOf(
       reuseIfUnchanged(previous, node, selected.has(node.id), depth) ??
       containerNode(node, depth, selected.has(node.id)),
   );
+  const annotationNodes = [...design.annotations.values()].flatMap((record) => {
+    if (backdrops.has(record.id)) return [];
+    const isSelected = selected.has(record.id);
+    const layer = annotationLayer(record);
+    return reuseIfUnchanged(previous, record, isSelected, layer) ?? annotationNode(record, layer, isSelected);
+  });
+  const byStackOrder = ascending(({ data }: FlowNode) => stackOrderOf(data.record));
   return [
-    // At one depth, a backdrop is behind the containers, because only its fill is opaque.
-    ...[...backdropNodes, ...containerNodes].sort(ascending(({ zIndex = 0 }) => zIndex)),
-    ...components,
-    ...[...design.annotations.values()].flatMap((record) => {
-      if (backdrops.has(record.id)) return [];
-      const isSelected = selected.has(record.id);
-      const layer = annotationLayer(record);
-      return reuseIfUnchanged(previous, record, isSelected, layer) ?? annotationNode(record, layer, isSelected);
-    }),
+    // At one depth, a backdrop is behind the containers by default, because only its fill is opaque.
+    ...[...backdropNodes, ...containerNodes].sort(byStackOrder).sort(ascending(({ zIndex = 0 }) => zIndex)),
+    ...[...components, ...annotationNodes].sort(byStackOrder),
   ];
 }
 

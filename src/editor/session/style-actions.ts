@@ -3,7 +3,7 @@ import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-style
 import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
 import { cardStyleOf } from "#src/core/design/style/card-style.ts";
-import { type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
+import { isOverridden, type StyledItem, styleKeysOf, styleValueOf } from "#src/core/design/style/item-style.ts";
 import { type Style, type StyleKey, type StyleValue, styleValues } from "#src/core/design/style/style.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { type Action, requireEditable } from "./actions.ts";
@@ -43,13 +43,13 @@ function defaultStyleOf(item: StyledItem): Style {
     heads: "end",
     cardStyle: "card",
   };
-  if ("shape" in item) return { ...base, align: "center", dash: "solid" };
+  if ("shape" in item || "outline" in item) return { ...base, align: "center", dash: "solid" };
   return "ends" in item ? { ...base, line: "straight", dash: "dotted" } : base;
 }
 
 export interface StyleChoice {
   readonly options: readonly StyleOption[];
-  /** Undefined if the items differ. */
+  /** Undefined if the items differ, or have an exact value. */
   readonly current: StyleOption | undefined;
 }
 
@@ -58,7 +58,9 @@ export function styleChoiceOf(items: readonly StyledItem[], key: StyleKey): Styl
   const styled = items.filter((item) => styleKeysOf(item, kindDirectory.isContainer).includes(key));
   if (styled.length === 0) return null;
   const [first, ...others] = new Set(
-    styled.map((item) => styleValueOf(item, key) ?? defaultStyleOf(item)[key] ?? null),
+    styled.map((item) =>
+      isOverridden(item, key) ? undefined : (styleValueOf(item, key) ?? defaultStyleOf(item)[key] ?? null),
+    ),
   );
   const hasNamedDefault = styled.every((item) => key in defaultStyleOf(item));
   return {

@@ -7,6 +7,7 @@ import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 const detailKeys = [
   ...Object.keys(boxStyleFields),
   "highlight",
+  "outline",
   "icon",
   "image",
   "description",

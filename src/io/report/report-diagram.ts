@@ -167,5 +167,6 @@ export function toPrintSvg({ svg }: Pick<ReportDiagram, "svg">): string {
       .split(";")
       .map((property) => [property.split(":")[0], property.split(":")[1]]),
   );
-  return svg.replace(/="var\((--[\w-]+)\)"/g, (_, name: string) => `="${colors.get(name)}"`);
+  const light = svg.replace(/="var\(--in-light, (#\w+)\)[^"]*"/g, '="$1"');
+  return light.replace(/="var\((--[\w-]+)\)"/g, (_, name: string) => `="${colors.get(name)}"`);
 }

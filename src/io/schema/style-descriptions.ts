@@ -8,7 +8,7 @@ const sharedKeys = {
 const boxKeys = {
   ...sharedKeys,
   align: "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.",
-  verticalAlign: "Vertical alignment of text that has a fontSize. Default: middle in a shape, and top elsewhere.",
+  verticalAlign: "Vertical alignment of the text. Default: middle in a shape, and top elsewhere.",
   bold: "If true, text that has a fontSize is bold. Default: false.",
   descriptionSize: "Exact size of the description, or of an annotation's text after its first line. Default: fontSize.",
   noWrap: "If true, text that has a fontSize breaks only at its own line breaks. Default: false.",

@@ -13,12 +13,13 @@ import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
 import { type Box, bottomOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
+import { isOutlinedShape, isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawBars, drawNumbers, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { drawIconCard } from "./draw-icon-card.ts";
+import { drawOutline } from "./draw-outline.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { baselineAt, escapeXml, num, svgPill, svgRect, svgText, type TextStyle } from "./svg-text.ts";
@@ -56,14 +57,18 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   const face = icon ? moveBox(icon.box, box) : box;
   const corner = icon ? moveBox(icon.icon, box) : box;
   const hasFace = !icon || (hasFill(card) && face.height > 0);
-  return [
-    `<g><title>${escapeXml(title)}</title>`,
+  const drawContent = (): readonly string[] => [
     hasSheets ? drawSheets(box, card, palette) : "",
     hasFace ? drawFace(face, paint, card, journeyRole, palette) : "",
     icon
       ? drawIconCard(box, drawn, icon, { level, ring: ringOf(card, paint, journeyRole, palette), palette, inks })
       : drawHeader(box, drawn, { ...options, isSketch }, inks),
     isSketch ? "" : drawBody(face, drawn, level, inks) + drawNumbers(face, options.rows, level, paint, inks),
+  ];
+  const placed = { ...drawn, box, level, rows: options.rows };
+  return [
+    `<g><title>${escapeXml(title)}</title>`,
+    ...(outlineOf(node) ? [drawOutline(placed, journeyRole === "on-path", palette)] : drawContent()),
     severity === null ? "" : drawRiskIcon({ x: rightOf(corner) - 9, y: corner.y - 7 }, severity, palette),
     options.tag === undefined ? "" : drawTag(options.tag, card, level, palette),
     "</g>",

@@ -1,13 +1,18 @@
 import { icons } from "#library/icons.ts";
 import { detailLevelAt } from "#src/analysis/appearance/card-layout.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
-import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
+import {
+  containerAppearance,
+  hasInnerContainer,
+  outlinedContainerOf,
+  shapeTextArea,
+} from "#src/analysis/appearance/marks/box-marks.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import { providerStyleOf } from "#src/analysis/appearance/provider-style.ts";
 import { titleLogoScale } from "#src/analysis/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, rightOf } from "#src/core/design/geometry/box.ts";
 import {
   fitTitleSize,
   layoutTitle,
@@ -23,6 +28,7 @@ import { childrenOf } from "#src/core/design/queries.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { findLogo, type Logo, type Logos } from "../logos/find-logo.ts";
 import { drawRiskIcon } from "./draw-card.ts";
+import { drawOutlinedContainer } from "./draw-outline.ts";
 import { drawBareLogo } from "./draw-tile.ts";
 import { enlargeTitle, type PlacedTitle } from "./enlarge-title.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -44,8 +50,8 @@ interface ContainerOptions {
 }
 
 interface DrawnContainer {
+  readonly id: string;
   readonly svg: string;
-  readonly depth: number;
   readonly titleBounds: Box;
   readonly logo: Logo | null;
   readonly severity: Severity | null;
@@ -83,9 +89,18 @@ function drawGlyph({ x, y, width }: Box, kind: string, ink: string): string {
 export function drawContainers(scene: Scene, options: ContainerOptions, palette: DiagramPalette): DrawnContainer[] {
   const { catalog, isContainer, design, zoom, legibleSize, lines, severityOf } = options;
   const boxes = new Map([...scene.nodeBoxes, ...scene.containers.map(({ id, box }) => [id, box] as const)]);
-  return scene.containers.flatMap(({ id, box, depth }) => {
+  return scene.containers.flatMap(({ id, box }) => {
     const node = scene.design.nodes.get(id);
     if (node === undefined || isHiddenGroup(node)) return [];
+    const outlined = outlinedContainerOf(node);
+    if (outlined !== undefined) {
+      const kind = catalog.get(node.kind);
+      const logo = kind && outlined.iconSize ? findLogo(scene.design, options.logos, node, kind) : null;
+      const severity = severityOf(id);
+      const risk = severity === null ? "" : drawRiskIcon({ x: rightOf(box) - 9, y: box.y - 7 }, severity, palette);
+      const svg = `<g>${drawOutlinedContainer(outlined, box, logo, palette)}${risk}</g>`;
+      return { id, svg, titleBounds: shapeTextArea(outlined.shape, box), logo, severity };
+    }
     const isOuter = hasInnerContainer(scene.design, id, isContainer);
     // A selection's copy of a node can have lost its parent.
     const original = design.nodes.get(id) ?? node;
@@ -112,6 +127,6 @@ export function drawContainers(scene: Scene, options: ContainerOptions, palette:
       severity === null ? "" : drawRiskIcon({ x: x + width + 6, y: y + 2 }, severity, palette),
       "</g>",
     ].join("");
-    return { svg, depth, titleBounds: title.bounds, logo, severity };
+    return { id, svg, titleBounds: title.bounds, logo, severity };
   });
 }

@@ -2,7 +2,7 @@ import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/analysis/appe
 import { labelInk, lineLayer, visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
 import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
 import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
-import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { type DiagramPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { type Box, type BoxesById, boxAround, pointBox } from "#src/core/design/geometry/box.ts";
 import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
@@ -79,14 +79,16 @@ function drawLabel(
   palette: DiagramPalette,
 ): string {
   const { lines, scale } = shape;
-  const ink = palette[labelInk(edge)];
+  const ink = resolveColor(labelInk(edge), palette);
   const size = labelFont.size * scale;
   const middleOf = (line: number): number => center.y + (line - (lines.length - 1) / 2) * labelFont.lineHeight * scale;
+  const box = boxAround(center, shape);
+  const background = shape.isExact
+    ? svgRect(box, 0, `fill="${palette.canvas}"`)
+    : svgRect(box, 11 * scale, `fill="${palette.panel}" stroke="${palette.line}"`);
   return [
     "<g>",
-    step === ""
-      ? svgRect(boxAround(center, shape), 11 * scale, `fill="${palette.panel}" stroke="${palette.line}"`)
-      : "",
+    step === "" ? background : "",
     ...lines.map((line, index) =>
       svgText(center.x, baselineAt(middleOf(index), size), line, { size, ink, align: "middle" }),
     ),

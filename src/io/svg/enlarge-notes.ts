@@ -29,6 +29,7 @@ export function enlargeNotes(
   const taken = [...scene.nodeBoxes.values(), ...items, ...lines.flatMap(segmentBoxes)];
   for (const { annotation, box } of scene.annotations) {
     if ((annotation.type !== "note" && annotation.type !== "text") || isShapeAnnotation(annotation)) continue;
+    if (annotation.fontSize !== undefined) continue;
     const { size } = annotationFontOf(annotation);
     const scaleInBox = fitsContent(annotation) ? 1 : wholeTextScale(annotation, box, wantedSize);
     const sizeInBox = Math.max(size, textFonts.small.size * scaleInBox);

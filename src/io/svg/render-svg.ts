@@ -5,7 +5,7 @@ import { groupStep } from "#src/analysis/appearance/group-appearance.ts";
 import { type IconLayout, labelOverhang, layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { arrowMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
-import { layoutShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
+import { shapeTextArea } from "#src/analysis/appearance/marks/box-marks.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import { type DiagramPalette, palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
@@ -28,15 +28,16 @@ import {
 } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
+import { exactTextOf } from "#src/core/design/geometry/exact-text.ts";
 import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
-import { annotationLayer, boundingBoxOf, layers, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { boundingBoxOf, type SceneAnnotation, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { drawnNodeOf, isShapeAnnotation } from "#src/core/design/style/shape-annotations.ts";
-import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
+import { isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
-import { ascending, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
+import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { printOutgoingDesign } from "../outgoing-design.ts";
 import { columnLevelOf, columnZoomOf, iconNameSizeOf, legibleSizeOf } from "./column-fit.ts";
@@ -46,6 +47,7 @@ import { drawCard } from "./draw-card.ts";
 import { definePatterns, withNumbers } from "./draw-card-metrics.ts";
 import { drawContainers } from "./draw-containers.ts";
 import { type DrawnEdges, drawEdges } from "./draw-edges.ts";
+import { outlineNumbersOf } from "./draw-outline.ts";
 import { type DrawnCard, defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { enlargeNotes } from "./enlarge-notes.ts";
@@ -55,6 +57,7 @@ import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksToSvg } from "./marks-to-svg.ts";
 import { printedCard } from "./printed-card.ts";
 import { isSmallNote, shortenNote } from "./small-notes.ts";
+import { stackItems } from "./stack-items.ts";
 import { backdropOf, svgRoot } from "./svg-root.ts";
 import { boxAttributes, escapeXml, svgPill } from "./svg-text.ts";
 import { drawOutsideCount, viewTitle } from "./view-labels.ts";
@@ -233,9 +236,15 @@ export function drawDiagram(
     ...outsideCounts,
   ];
   const enlarged = enlargeNotes(scene, lines, fitsColumn ? textScale : 1);
-  const shapeTexts = cards.flatMap(({ node, box }) =>
-    isOutlinedShape(node) ? layoutShapeText(node, box, scene.backdrops.get(node.id)?.textSide).area : [],
-  );
+  const shapeTexts = [
+    ...cards.flatMap(({ node, box }) =>
+      outlineOf(node) ? shapeTextArea(node, box, scene.backdrops.get(node.id)?.textSide) : [],
+    ),
+    ...cards.flatMap((drawn) => outlineNumbersOf(drawn)?.box ?? []),
+    ...scene.annotations.flatMap(({ annotation, box }) =>
+      annotation.type === "arrow" || isShapeAnnotation(annotation) ? [] : (exactTextOf(annotation, box)?.area ?? []),
+    ),
+  ];
   const changeOptions = { isContainer, isExpanded: options.isExpanded === true, isSelection: !!options.selection };
   const changed = options.changes && layoutChanges(design, scene, options.changes, changeOptions);
   const ghostBoxes = changed?.removed.items.flatMap(({ isCard, box }) => (isCard ? box : [])) ?? [];
@@ -284,11 +293,6 @@ export function drawDiagram(
       step === undefined ? "" : drawStepBadge(box, step, palette),
     ].join("");
   };
-  const nodeElements = cards.filter(({ node }) => !scene.backdrops.has(node.id)).map(drawNode);
-  const backdrops = [...scene.backdrops.values()].flatMap(({ id, depth }) =>
-    cards.filter(({ node }) => node.id === id).map((drawn) => ({ depth, svg: drawNode(drawn) })),
-  );
-
   const { legendScale = fitsColumn ? textScale : 1 } = options;
   const subjects = {
     level,
@@ -303,28 +307,31 @@ export function drawDiagram(
     journeyName: journey?.name ?? null,
   };
   const smallNotes = scene.annotations.filter((item) => options.hasCaptions && isSmallNote(item, textScale));
-  const drawLayer = (layer: number): readonly string[] =>
-    scene.annotations.flatMap((item) => {
-      if (annotationLayer(item.annotation) !== layer) return [];
-      const grown = enlarged.get(item.annotation.id);
-      if (grown !== undefined) return drawEnlargedNote(item, grown, backdrop);
-      if (smallNotes.includes(item)) return drawAnnotation(shortenNote(item, textScale), backdrop, textScale);
-      return item.points === undefined
-        ? drawAnnotation(item, backdrop, textScale)
-        : marksToSvg(arrowMarks(item.annotation, item.points, backdrop, 1 / zoom));
-    });
+  const drawItem = (item: SceneAnnotation): string => {
+    const grown = enlarged.get(item.annotation.id);
+    if (grown !== undefined) return drawEnlargedNote(item, grown, backdrop);
+    if (smallNotes.includes(item)) return drawAnnotation(shortenNote(item, textScale), backdrop, textScale);
+    return item.points === undefined
+      ? drawAnnotation(item, backdrop, textScale)
+      : marksToSvg(arrowMarks(item.annotation, item.points, backdrop, 1 / zoom));
+  };
+  const stack = stackItems(
+    scene,
+    new Map([
+      ...scene.annotations.map((item) => [item.annotation.id, drawItem(item)] as const),
+      ...cards.map((drawn) => [drawn.node.id, drawNode(drawn)] as const),
+      ...containers.map(({ id, svg }) => [id, svg] as const),
+    ]),
+  );
   const body = [
     `<defs>${definePatterns(palette)}${defineLogos([...cards, ...containers])}</defs>`,
-    ...[...backdrops, ...containers].sort(ascending(({ depth }) => depth)).map(({ svg }) => svg),
-    ...drawLayer(layers.frame),
-    ...drawLayer(layers.image),
+    ...stack.belowLines,
     marksToSvg(marked.below),
     ...below,
-    ...drawLayer(layers.component),
-    ...nodeElements,
+    ...stack.components,
     ...outsideCounts.map((box) => drawOutsideCount(box, box.count, palette)),
     ...above,
-    ...drawLayer(layers.note),
+    ...stack.notes,
     marksToSvg(marked.above),
   ];
   const extent = boundingBoxOf([
@@ -333,6 +340,7 @@ export function drawDiagram(
     ...edgeBoxes,
     ...enlarged.values(),
     ...shapeTexts,
+    ...containers.map(({ titleBounds }) => titleBounds),
     ...marked.boxes,
   ]);
   return {
@@ -358,14 +366,14 @@ interface PlacedCard extends DrawnCard {
 }
 
 function cardDecorations({ card, node, group, box, level, icon, step }: PlacedCard): CardDecorations {
-  const hasSheets = card.state !== "down" && !icon && (group !== undefined || !card.isAnalyzed);
+  const hasSheets = card.state !== "down" && !icon && !outlineOf(node) && (group !== undefined || !card.isAnalyzed);
   const drop = icon && labelOverhang(icon, box.height);
   const tag = tagAppearance(card);
   return {
     sheets: hasSheets ? sheetCount(card.machineCount) : 0,
     hasStep: step !== undefined,
     label: icon?.box,
-    tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined, drop),
+    tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined && !outlineOf(node), drop),
     ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
   };
 }

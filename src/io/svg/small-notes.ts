@@ -11,6 +11,7 @@ const { size, lineHeight } = textFonts.small;
 export function isSmallNote({ annotation, box, image }: SceneAnnotation, textScale: number): boolean {
   if (textScale === 1 || annotation.type === "arrow" || image !== undefined || isShapeAnnotation(annotation))
     return false;
+  if (annotation.fontSize !== undefined) return false;
   const fontSize = size * textScale;
   return wholeTextScale(annotation, box, fontSize) < fontSize / size;
 }

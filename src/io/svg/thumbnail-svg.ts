@@ -12,7 +12,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { isShape } from "#src/core/design/style/shapes.ts";
+import { isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -82,7 +82,7 @@ function drawConnection(points: readonly Position[], unit: number, { connection 
 }
 
 function drawFarCard(box: Box, drawn: DrawnCard, unit: number, palette: DiagramPalette): string {
-  if (isShape(drawn.node)) return marksToSvg(shapeMarks(drawn.node, box, palette).slice(0, 1));
+  if (isShape(drawn.node) || outlineOf(drawn.node)) return marksToSvg(shapeMarks(drawn.node, box, palette).slice(0, 1));
   const { category, state } = drawn.card;
   const { accent, tint } = cardColors(drawn.card, palette);
   const outline =

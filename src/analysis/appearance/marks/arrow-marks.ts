@@ -5,7 +5,7 @@ import { arrowLabel } from "#src/core/design/geometry/free-arrow.ts";
 import { fractionNear, lengthOf, type Polyline, pointAt, startOf } from "#src/core/design/geometry/polyline.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { type LineAppearance, lineAppearance, shaftOf } from "../line-appearance.ts";
-import type { DiagramPalette } from "../palette.ts";
+import { type DiagramPalette, resolveColor } from "../palette.ts";
 import { lineMarks } from "./line-marks.ts";
 import { type Mark, mark } from "./mark.ts";
 
@@ -25,7 +25,7 @@ export function arrowMarks(arrow: Annotation, points: Polyline, palette: Diagram
     fontSize,
     textAnchor: "middle",
     direction: isRightToLeft(lines.join()) ? "rtl" : undefined,
-    fill: palette[arrow.colour === undefined ? "ink" : line.ink],
+    fill: resolveColor(arrow.textColor ?? (arrow.colour === undefined ? "ink" : line.ink), palette),
   };
   const baseline = box.y + lineHeight / 2 + 0.364 * fontSize;
   return [

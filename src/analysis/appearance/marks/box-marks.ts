@@ -1,7 +1,8 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
-import { type Box, boxAround, centerOf } from "#src/core/design/geometry/box.ts";
+import { type Box, boxAround, centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { exactTextOfShape } from "#src/core/design/geometry/exact-text.ts";
 import {
   layoutText,
   type TextFont,
@@ -16,15 +17,15 @@ import type { Shape, StyleValue } from "#src/core/design/style/style.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { isGroup } from "../is-group.ts";
-import { type DiagramPalette, swatchOf } from "../palette.ts";
+import { type DiagramPalette, resolveColor, swatchOf } from "../palette.ts";
 import type { ProviderStyle } from "../provider-style.ts";
 import { type Mark, mark } from "./mark.ts";
-import { layoutMarks } from "./text-marks.ts";
+import { exactTextMarks, layoutMarks } from "./text-marks.ts";
 
 /** The lengths of a dash and a gap, in line widths. */
 const dashPatterns = { solid: undefined, dashed: [3, 4], dotted: [0.5, 3] } as const;
 
-function border(stroke: string, strokeWidth: number, dash: StyleValue<"dash">): Mark["attributes"] {
+export function border(stroke: string, strokeWidth: number, dash: StyleValue<"dash">): Mark["attributes"] {
   const strokeDasharray = dashPatterns[dash]?.map((length) => (length * strokeWidth).toFixed(2)).join(" ");
   return { stroke, strokeWidth, strokeDasharray, strokeLinecap: "round" };
 }
@@ -32,12 +33,16 @@ function border(stroke: string, strokeWidth: number, dash: StyleValue<"dash">): 
 /** The fraction of a shape's width that its text can use. */
 const textFractions: Partial<Record<Shape, number>> = { ellipse: 0.85, cloud: 0.8, diamond: 0.7, triangle: 0.6 };
 
-export function shapeTextBox({ shape = "rectangle" }: DesignNode, box: Box): Box {
-  const width = Math.max(24, box.width * (textFractions[shape] ?? 1) - 16);
+const shapeOf = ({ shape, outline }: DesignNode): Shape => shape ?? outline ?? "rectangle";
+
+export function shapeTextBox(node: DesignNode, box: Box): Box {
+  const width = Math.max(24, box.width * (textFractions[shapeOf(node)] ?? 1) - 16);
   return { ...box, x: box.x + (box.width - width) / 2, width };
 }
 
-const shapeText = ({ name, description }: DesignNode): string => joinNonEmpty([name, description], "\n");
+function shapeText({ name, description, nameSide }: DesignNode): string {
+  return joinNonEmpty([nameSide !== "none" && name, description], "\n");
+}
 
 /** Each outline is about |x|^n + |y|^n = 1 for this n, which is 2 by default. */
 const outlineExponents: Partial<Record<Shape, number>> = { rectangle: 20, diamond: 1, triangle: 1 };
@@ -47,8 +52,9 @@ const maxWordEms = 14;
 
 /** Returns true if a shape's text stays inside its outline without breaking a word. */
 export function fitsShapeText(node: DesignNode, box: Box, font = textFonts[node.textSize ?? "small"]): boolean {
-  const { shape = "rectangle", align = "center" } = node;
-  const [text, exponent] = [shapeText(node), outlineExponents[shape] ?? 2];
+  const { align = "center" } = node;
+  const text = shapeText(node);
+  const exponent = outlineExponents[shapeOf(node)] ?? 2;
   const { width } = shapeTextBox(node, box);
   const layout = layoutText(text, font, width);
   const wideLayout = layoutText(text, font, Math.max(width, maxWordEms * font.size));
@@ -64,7 +70,7 @@ export function fitsShapeText(node: DesignNode, box: Box, font = textFonts[node.
 const minFontSize = 9;
 
 /** Lays out a shape's whole text, in a smaller font if necessary. `area` is the box around it. */
-export function layoutShapeText(
+function layoutShapeText(
   node: DesignNode,
   box: Box,
   textSide?: Backdrop["textSide"],
@@ -84,14 +90,22 @@ export function layoutShapeText(
   const layout = layOut(width);
   const isCentered = (node.align ?? "center") === "center";
   const area = boxAround(centerOf(box), { width: isCentered ? layout.width : width, height: layout.height });
-  if (textSide === undefined) return { layout, area };
-  const inset = 8 + (box.height * (1 - (textFractions[node.shape ?? "rectangle"] ?? 1))) / 2;
+  const side = node.verticalAlign ?? textSide ?? "middle";
+  if (side === "middle") return { layout, area };
+  const inset = 8 + (box.height * (1 - (textFractions[shapeOf(node)] ?? 1))) / 2;
   const shift = Math.max(0, area.y - box.y - inset);
-  return { layout, area: { ...area, y: area.y + (textSide === "top" ? -shift : shift) } };
+  return { layout, area: { ...area, y: area.y + (side === "top" ? -shift : shift) } };
 }
 
-function outlineMark(shape: Shape, box: Box, paint: Mark["attributes"]): Mark {
-  if (shape === "rectangle") return mark("rect", { ...box, rx: 4, ...paint });
+/** Returns the box around a shape's text. */
+export function shapeTextArea(node: DesignNode, box: Box, textSide?: Backdrop["textSide"]): Box {
+  return (exactTextOfShape(node, box) ?? layoutShapeText(node, box, textSide)).area;
+}
+
+function outlineMark(node: DesignNode, box: Box, paint: Mark["attributes"]): Mark {
+  const shape = shapeOf(node);
+  const rx = Math.min(node.cornerRadius ?? 4, box.width / 2, box.height / 2);
+  if (shape === "rectangle") return mark("rect", { ...box, rx, ...paint });
   const { x, y } = centerOf(box);
   if (shape === "ellipse") return mark("ellipse", { cx: x, cy: y, rx: box.width / 2, ry: box.height / 2, ...paint });
   return mark("g", paint, ...outlinePaths(shape, box).map((d) => mark("path", { d })));
@@ -104,11 +118,33 @@ export function shapeMarks(
   palette: DiagramPalette,
   textSide?: Backdrop["textSide"],
 ): Mark[] {
-  const { shape = "rectangle", highlight, dash = "solid", align = "center" } = node;
-  const { fill, ink } = highlight ? swatchOf(highlight, palette) : { fill: palette.panel, ink: palette.connection };
-  const paint = { fill, strokeLinejoin: "round", ...border(ink, 1.5, dash) };
+  const { highlight, dash = "solid", align = "center", fillColor, strokeColor, strokeWidth = 1.5 } = node;
+  const swatch = highlight ? swatchOf(highlight, palette) : { fill: palette.panel, ink: palette.connection };
+  const fill = fillColor === undefined ? swatch.fill : resolveColor(fillColor, palette);
+  const stroke = strokeColor === undefined ? swatch.ink : resolveColor(strokeColor, palette);
+  const outline = outlineMark(node, box, { fill, strokeLinejoin: "round", ...border(stroke, strokeWidth, dash) });
+  const ink = resolveColor(node.textColor ?? "ink", palette);
+  const exact = exactTextOfShape(node, box);
+  if (exact !== undefined) return [outline, ...exactTextMarks(exact, ink)];
   const { layout, area } = layoutShapeText(node, box, textSide);
-  return [outlineMark(shape, box, paint), ...layoutMarks(layout, area, { align, ink: palette.ink }, palette)];
+  return [outline, ...layoutMarks(layout, area, { align, ink }, palette)];
+}
+
+export interface OutlinedContainer {
+  /** A shape that looks like the container. */
+  readonly shape: DesignNode;
+  /** Only an icon that the author chose is drawn, in the top left corner. */
+  readonly iconSize: number | undefined;
+}
+
+/** Returns how to draw a container that has an outline: with no fill, glyph, or name beyond those that it states. */
+export function outlinedContainerOf(node: DesignNode): OutlinedContainer | undefined {
+  const { outline, highlight, icon = "none", image, fontSize = textFonts.small.size, align = "left" } = node;
+  if (outline === undefined) return undefined;
+  const iconSize = icon === "none" && image === undefined ? undefined : 2 * fontSize;
+  const textOffset = iconSize !== undefined && align === "left" ? { x: iconSize + 4, y: 0.25 * fontSize } : zeroPoint;
+  const defaults = { align, verticalAlign: "top", textOffset, ...(!highlight && { fillColor: "none" }) } as const;
+  return { shape: { ...defaults, ...node }, iconSize };
 }
 
 interface ContainerAppearance {

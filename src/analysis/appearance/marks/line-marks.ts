@@ -3,7 +3,7 @@ import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-rout
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
 import type { Polyline } from "#src/core/design/geometry/polyline.ts";
 import { doubleLineWidth, type LineAppearance, shaftOf, tipsOf } from "../line-appearance.ts";
-import type { DiagramPalette } from "../palette.ts";
+import { type DiagramPalette, resolveColor } from "../palette.ts";
 import { type Mark, mark } from "./mark.ts";
 
 interface DrawnRoute extends Partial<Pick<EdgeRoute, "sharedEnd" | "branch">> {
@@ -31,7 +31,7 @@ export function lineMarks(
   const { points, branch = points } = route;
   const scales = arrowScalesAt(unitsPerPixel);
   const width = strokeWidthAt(line.width, unitsPerPixel);
-  const ink = palette[line.ink];
+  const ink = resolveColor(line.ink, palette);
   const opacity = line.isFaded ? fadedOpacity : undefined;
   const marks: Mark[] = [];
   const stroke = (color: string, strokeWidth: number, rest?: Mark["attributes"]) =>

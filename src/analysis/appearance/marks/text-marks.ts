@@ -1,7 +1,9 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { alignFractions, type ExactText, exactFont } from "#src/core/design/geometry/exact-text.ts";
 import type { TextLayout, TextLine, TextPanel } from "#src/core/design/geometry/layout-text.ts";
 import { safetyFactor } from "#src/core/design/geometry/text-width.ts";
 import { codeFont, type Run } from "#src/core/design/geometry/wrap-spans.ts";
+import { isRightToLeft as isRightToLeftText } from "#src/core/design/geometry/wrap-text.ts";
 import type { Style } from "#src/core/design/style/style.ts";
 import type { DiagramPalette } from "../palette.ts";
 import { type Mark, mark } from "./mark.ts";
@@ -41,12 +43,11 @@ function panelMarks({ rowEnds, ...panel }: TextPanel, area: Box, tint: string, p
   ];
 }
 
-const alignments = { left: 0, center: 0.5, right: 1 } as const;
 const anchors = [undefined, "middle", "end"] as const;
 
 function lineMarks(line: TextLine, area: Box, options: TextOptions, palette: DiagramPalette): Mark[] {
   const { cell, size, indent, isRightToLeft } = line;
-  const fraction = alignments[(cell ?? options).align ?? (isRightToLeft ? "right" : "left")];
+  const fraction = alignFractions[(cell ?? options).align ?? (isRightToLeft ? "right" : "left")];
   const width = line.width / safetyFactor;
   const space = (cell?.width ?? area.width - indent) - width;
   const left = area.x + (isRightToLeft && !cell ? 0 : indent) + fraction * space;
@@ -100,6 +101,29 @@ function runMark(run: Run, text: Readonly<Record<"x" | "y" | "fontSize", number>
     // No italic font is bundled, and the PNG and PDF renderers don't synthesize one.
     transform: run.isItalic ? `matrix(1 0 -0.18 1 ${(0.18 * text.y).toFixed(2)} 0)` : undefined,
   };
-  // SVG drops leading, trailing, and repeated spaces.
-  return mark("text", attributes, run.text.replace(/^ | (?= |$)/g, "\u00a0"));
+  return mark("text", attributes, keepSpaces(run.text));
+}
+
+/** SVG drops leading, trailing, and repeated spaces. */
+function keepSpaces(text: string): string {
+  return text.replace(/^ | (?= |$)/g, "\u00a0");
+}
+
+export function exactTextMarks({ lines, area, alignment }: ExactText, fill: string): Mark[] {
+  let bottom = area.y;
+  return lines.flatMap(({ text, size, isBold }) => {
+    bottom += exactFont.lineHeight * size;
+    const isRtl = isRightToLeftText(text);
+    const attributes = {
+      x: area.x + alignment * area.width,
+      y: bottom - 0.25 * size,
+      fontSize: size,
+      fontWeight: isBold ? 600 : undefined,
+      letterSpacing: isRtl ? undefined : exactFont.letterSpacing * size,
+      textAnchor: anchors[2 * (isRtl ? 1 - alignment : alignment)],
+      direction: isRtl ? "rtl" : undefined,
+      fill,
+    };
+    return text === "" ? [] : mark("text", attributes, keepSpaces(text));
+  });
 }

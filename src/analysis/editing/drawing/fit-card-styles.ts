@@ -23,9 +23,11 @@ export const setDesignCardStyle: Command<{ readonly cardStyle: StyleValue<"cardS
 
 /** Gives each card whose style an edit changed the default size of that style. */
 export function fitCardStyles(before: Design, after: Design): CommandResult {
-  const restyled = [...after.nodes.values()].filter(
-    (node) => before.nodes.has(node.id) && hasIconStyle(node) !== hasIconStyle(before.nodes.get(node.id)),
-  );
+  const restyled = [...after.nodes.values()].filter((node) => {
+    const old = before.nodes.get(node.id);
+    if (old === undefined || node.outline !== undefined) return false;
+    return old.outline !== undefined || hasIconStyle(node) !== hasIconStyle(old);
+  });
   if (restyled.length === 0) return succeed(after);
   // A single card keeps its center, so that its connections stay straight. Several grow down, away from titles.
   const isSingle = restyled.length === 1;

@@ -23,6 +23,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 
 /** A card's minimum leaves space for its metrics. */
 export function minSizeOf(item: DesignNode | Annotation): Size {
+  if (item.fontSize !== undefined || "outline" in item) return { width: 4, height: 4 };
   if (item.shape !== undefined) return { width: 24, height: 24 };
   return "type" in item ? { width: 48, height: 20 } : { width: 120, height: nodeSize.height };
 }
@@ -50,7 +51,8 @@ export const resizeItem: Command<ResizeItemArgs> = (design, args) => {
   const size = { width: Math.max(min.width, args.size.width), height: Math.max(min.height, args.size.height) };
   if ("type" in item) return resizeContainer(design, { ...args, size });
   if (kinds.isContainer(item.kind)) return resizeAndAdopt(design, { ...args, size, kinds });
-  if (!isShape(item)) size.height = Math.max(size.height, cardHeightFor(item.description, size.width));
+  if (!isShape(item) && item.outline === undefined)
+    size.height = Math.max(size.height, cardHeightFor(item.description, size.width));
 
   const before = item.size ?? nodeSize;
   const growth = { x: size.width - before.width, y: size.height - before.height };
@@ -81,7 +83,7 @@ export function growShape(design: Design, node: DesignNode): CommandResult {
   });
   const isTooSmall = (steps: number): boolean =>
     boxAt(steps).width < maxGrownWidth && !fitsShapeText(node, boxAt(steps));
-  if (!isTooSmall(0)) return succeed(design);
+  if (node.fontSize !== undefined || !isTooSmall(0)) return succeed(design);
   return resizeItem(design, { id: node.id, size: boxAt(lastInteger(0, maxGrownWidth, isTooSmall) + 1) });
 }
 
@@ -90,7 +92,7 @@ export const setDescription: Command<{ readonly id: string; readonly text: strin
   const node = design.nodes.get(id);
   const described = setNodeField(design, id, "description", nonBlank(text));
   if (!described.ok || node === undefined) return described;
-  if (isShape(node)) return growShape(described.value, { ...node, description: text });
+  if (isShape(node) || node.outline !== undefined) return growShape(described.value, { ...node, description: text });
   const { width, height } = node.size ?? nodeSize;
   if (node.cardStyle === "icon") {
     const growth = descriptionHeightAt(nonBlank(text), width) - descriptionHeightAt(node.description, width);

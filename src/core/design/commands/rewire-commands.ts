@@ -12,6 +12,7 @@ import { nodeSize } from "../node-sizes.ts";
 import { absolutePosition, callsFrom, isCacheCondition } from "../queries.ts";
 import { adjustEdgeRanges } from "../ranges.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from "../route.ts";
+import { exactStyleOf } from "../style/exact-style.ts";
 import { asLive, isShape, touchesShape } from "../style/shapes.ts";
 import { applyIfValid, omit, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
@@ -154,6 +155,7 @@ export const insertInEdge = edgeCommand<InsertInEdgeArgs>((design, edge, { node,
     source: node,
     target: edge.target,
     ...definedFields({ color, line, dash, weight, heads, textSize, targetSide }),
+    ...exactStyleOf(edge),
     ...(whole.guessed !== undefined && { guessed: {} }),
     ...(isDrawnOnly && { drawnOnly: true }),
   };

@@ -1,8 +1,18 @@
+import { ascending, indexById } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, DesignNode, Table } from "../document.ts";
+import { stackOrderOf } from "../geometry/backdrops.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { canvasItem } from "../queries.ts";
-import { type StyledItem, styleField, styleKeysOf, styleValueOf } from "../style/item-style.ts";
+import { canvasItem, canvasItems } from "../queries.ts";
+import { exactBoxKeys, overridingFields } from "../style/exact-style.ts";
+import {
+  exactKeysOf,
+  isOverridden,
+  type StyledItem,
+  styleField,
+  styleKeysOf,
+  styleValueOf,
+} from "../style/item-style.ts";
 import type { StyleKey, StyleValue } from "../style/style.ts";
 import { applyEach, mapRecords, rejectUnknownId, withField } from "./command-result.ts";
 import { setSettings } from "./setting-commands.ts";
@@ -27,6 +37,7 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
     let styled = item;
     for (const key of styleKeysOf(item, kinds.isContainer)) {
       const value = style[key] ?? undefined;
+      if (key in style && isOverridden(item, key)) styled = withoutOverride(styled, key);
       if (key in style && value !== styleValueOf(item, key))
         styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
     }
@@ -41,6 +52,22 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
   });
 };
 
+/** A card or an icon has no use for the look of the outline that it replaces. */
+const outlineFields: readonly string[] = ["outline", "nameSide", "textSize", "align", "dash", ...exactBoxKeys];
+
+function withoutOverride<Item extends StyledItem>(item: Item, key: StyleKey): Item {
+  const fields = key === "cardStyle" ? outlineFields : overridingFields[key];
+  return copyFields({}, item, fields ?? []);
+}
+
+/** A field that the source lacks is removed. */
+function copyFields<Item extends object>(from: object, to: Item, fields: readonly string[]): Item {
+  return fields.reduce((item, field) => {
+    const value = Reflect.get(from, field);
+    return value === Reflect.get(item, field) ? item : withField(item, field as keyof Item, value);
+  }, to);
+}
+
 interface PasteStyleArgs {
   readonly ids: readonly string[];
   readonly from: StyledItem;
@@ -52,13 +79,35 @@ export const pasteStyle: Command<PasteStyleArgs> = (design, { ids, from, kinds }
   const style = Object.fromEntries(
     styleKeysOf(from, kinds.isContainer).map((key) => [key, styleValueOf(from, key) ?? null]),
   );
-  const styled = setStyle(design, { ids, style, kinds });
-  if (!styled.ok || !("kind" in from)) return styled;
+  const named = setStyle(design, { ids, style, kinds });
+  if (!named.ok) return named;
+
+  function pasteExact<Item extends StyledItem>(item: Item): Item {
+    if (!ids.includes(item.id)) return item;
+    const outlined = takesOutline(item, from, kinds) ? copyFields(from, item, outlineFields) : item;
+    // A line and a box share only their named styles, because a box can have no border.
+    const keys = exactKeysOf(outlined);
+    return keys === exactKeysOf(from) ? copyFields(from, outlined, keys) : outlined;
+  }
+
+  const styled = {
+    ...named.value,
+    nodes: mapRecords(named.value.nodes, pasteExact),
+    edges: mapRecords(named.value.edges, pasteExact),
+    annotations: mapRecords(named.value.annotations, pasteExact),
+  };
+  if (!("kind" in from)) return succeed(styled);
   const sameKind = ids.filter((id) => design.nodes.get(id)?.kind === from.kind);
-  return applyEach(styled.value, sameKind, (changed, id) =>
+  return applyEach(styled, sameKind, (changed, id) =>
     setSettings(changed, { id, settings: from.settings ?? {}, kinds }),
   );
 };
+
+/** A component takes a component's outline, and a container takes a container's. */
+function takesOutline(item: StyledItem, from: StyledItem, { isContainer }: KindDirectory): boolean {
+  if (!("kind" in item && "kind" in from) || item.shape !== undefined || from.outline === undefined) return false;
+  return isContainer(item.kind) === isContainer(from.kind);
+}
 
 export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLocked: boolean }> = (
   design,
@@ -76,9 +125,21 @@ export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLo
 
 export type Layer = "front" | "back" | "forward" | "backward";
 
-/** Changes the z-order of items within their table. */
+/** Changes the z-order of items within their table, or across both tables if the design states the order. */
 export const reorderItems: Command<{ readonly ids: readonly string[]; readonly to: Layer }> = (design, { ids, to }) => {
   const selected = new Set(ids);
+  const items = canvasItems(design);
+  if (items.some(({ zIndex }) => zIndex !== undefined)) {
+    const stack = reorderTable(indexById(items.toSorted(ascending(stackOrderOf))), selected, to);
+    const zIndexes = new Map([...stack.keys()].map((id, index) => [id, index]));
+    const restack = <Item extends DesignNode | Annotation>(item: Item): Item =>
+      copyFields({ zIndex: zIndexes.get(item.id) }, item, ["zIndex"]);
+    return succeed({
+      ...design,
+      nodes: mapRecords(design.nodes, restack),
+      annotations: mapRecords(design.annotations, restack),
+    });
+  }
   return succeed({
     ...design,
     nodes: reorderTable(design.nodes, selected, to),

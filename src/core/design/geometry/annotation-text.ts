@@ -3,6 +3,7 @@ import { lastInteger } from "#src/core/util/numbers.ts";
 import type { Annotation } from "../document.ts";
 import { isShapeAnnotation } from "../style/shape-annotations.ts";
 import { type Box, type Size, zeroPoint } from "./box.ts";
+import { exactFont } from "./exact-text.ts";
 import { layoutText, type TextFont, type TextLayout, textFonts, wordCount } from "./layout-text.ts";
 
 export const annotationPadding = {
@@ -26,13 +27,15 @@ export const defaultAnnotationSize = {
 /** The width at which text that fits its content wraps, in ems. */
 export const maxTextEms = 36;
 
-export function annotationFontOf({ textSize = "small", shows }: Annotation): TextFont {
+export function annotationFontOf({ textSize = "small", shows, fontSize, bold = false }: Annotation): TextFont {
+  if (fontSize !== undefined) return { size: fontSize, lineHeight: exactFont.lineHeight * fontSize, isBold: bold };
   return { ...textFonts[textSize], stepScale: shows === "steps" ? 1 : undefined };
 }
 
 /** Returns true for text that the user hasn't resized. Text without a size style wraps at the default width. */
-export function fitsContent({ type, textSize, shows, shape, size = defaultAnnotationSize.text }: Annotation): boolean {
-  if (shape !== undefined) return false;
+export function fitsContent(annotation: Annotation): boolean {
+  const { type, textSize, shows, shape, fontSize, size = defaultAnnotationSize.text } = annotation;
+  if ((shape ?? fontSize) !== undefined) return false;
   const { width, height } = defaultAnnotationSize.text;
   return type === "text" && (textSize ?? shows) !== undefined && size.width === width && size.height === height;
 }
@@ -75,11 +78,14 @@ const measure = memoize((annotation: Annotation): Measured => {
 
 /** Returns the size of the content, or else the set or default size with the height increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {
+  // Text with a stated font size overflows.
+  if (annotation.fontSize !== undefined) return annotation.size ?? defaultAnnotationSize[annotation.type];
   return measure(annotation).size;
 }
 
 /** Returns the largest text scale at which the text fits its box and breaks no word, up to a font size. */
 export function wholeTextScale(annotation: Annotation, box: Size, maxFontSize: number): number {
+  if (annotation.fontSize !== undefined) return 1;
   const { size } = textFonts.small;
   const isWhole = (fontSize: number): boolean => {
     const layout = layOutScaled(annotation, box, fontSize / size);

@@ -1,4 +1,5 @@
 import { descending, minOf } from "#src/core/util/collections.ts";
+import type { Annotation } from "../document.ts";
 import { containerPadding } from "../node-sizes.ts";
 import { areaOf, type Box, bottomOf, centerOf, containsPoint, rightOf } from "./box.ts";
 import { BoxIndex } from "./box-index.ts";
@@ -35,4 +36,9 @@ export function findBackdrops(shapes: readonly PlacedShape[], items: readonly Bo
     return [{ ...shape, textSide: above >= Math.min(below, containerPadding.top) ? "top" : "bottom" }];
   });
   return backdrops.sort(descending(({ box }) => areaOf(box)));
+}
+
+/** Sorts the items of one layer from back to front. A pinned annotation is always in front of its node. */
+export function stackOrderOf({ zIndex, pinnedTo }: Pick<Annotation, "zIndex" | "pinnedTo">): number {
+  return zIndex === undefined || pinnedTo !== undefined ? Number.MAX_SAFE_INTEGER : zIndex;
 }

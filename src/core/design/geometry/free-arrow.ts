@@ -2,8 +2,10 @@ import { maxOf } from "#src/core/util/collections.ts";
 import { attachedItemId } from "../annotations.ts";
 import type { Annotation, ArrowEnd, DesignNode, Position } from "../document.ts";
 import { recordName } from "../names.ts";
+import { outlineOf } from "../style/shapes.ts";
 import { type Box, boxAround, expandBox, moveBox, pointBox, translate } from "./box.ts";
 import { type EdgeRoute, lineRoute } from "./edge-routing.ts";
+import { exactFont } from "./exact-text.ts";
 import { endAtLabel, iconBoxOf, layoutIconLabel } from "./icon-box.ts";
 import { labelFont, labelScaleAt, labelScaleOf } from "./label-shapes.ts";
 import { type Polyline, pointAt } from "./polyline.ts";
@@ -32,7 +34,7 @@ export function arrowRoute(
     return box && expandBox(icon ? moveBox(icon, box) : box, icon ? 1 : tipGap);
   });
   if (first === undefined || last === undefined) return null;
-  const [source, target] = ends.map((end) => nodeOf(attachedItemId(end) ?? "")?.shape);
+  const [source, target] = ends.map((end) => outlineOf(nodeOf(attachedItemId(end) ?? "")));
   const route = lineRoute(first, last, { line: "straight", ...arrow }, { source, target });
   const stopAtName = (points: Polyline, end: ArrowEnd | undefined): Polyline => {
     const id = (end && attachedItemId(end)) ?? "";
@@ -55,9 +57,10 @@ interface ArrowLabel {
 export function arrowLabel(arrow: Annotation, points: Polyline, unitsPerPixel = 1): ArrowLabel | null {
   const text = arrow.text?.trim();
   if (!text) return null;
-  const lines = wrapText(text, labelFont, maxLabelWidth).flatMap((paragraph) => paragraph.lines);
+  const maxWidth = arrow.fontSize === undefined ? maxLabelWidth : Number.POSITIVE_INFINITY;
+  const lines = wrapText(text, labelFont, maxWidth).flatMap((paragraph) => paragraph.lines);
   const fontSize = labelFont.size * labelScaleOf(arrow, Math.min(3, labelScaleAt(unitsPerPixel)));
-  const lineHeight = 1.4 * fontSize;
+  const lineHeight = (arrow.fontSize === undefined ? 1.4 : exactFont.lineHeight) * fontSize;
   const size = { width: maxOf(lines, (line) => textWidth(line, fontSize)) + 8, height: lines.length * lineHeight };
   return { box: boxAround(pointAt(points, arrow.labelAt ?? 0.5), size), lines, fontSize, lineHeight };
 }

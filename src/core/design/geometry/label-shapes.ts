@@ -1,6 +1,6 @@
 import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
-import type { Style } from "../style/style.ts";
+import type { LineStyle } from "../style/style.ts";
 import type { Size } from "./box.ts";
 import { labelPhrases } from "./label-phrases.ts";
 import type { LabelSize } from "./place-labels.ts";
@@ -12,6 +12,7 @@ export interface LabelShape extends LabelSize {
   readonly lines: readonly string[];
   /** Scale factor relative to the base font size. */
   readonly scale: number;
+  readonly isExact?: boolean;
 }
 
 /** The padding includes the chip's border. */
@@ -32,8 +33,15 @@ export function labelScaleAt(unitsPerPixel: number): number {
 
 const textScales = { small: 1, medium: 4 / 3, large: 11 / 6 } as const;
 
-export function labelScaleOf({ textSize = "small" }: Style<"textSize">, minScale: number): number {
-  return Math.max(textScales[textSize], minScale);
+export function labelScaleOf({ textSize = "small", fontSize }: LineStyle, minScale: number): number {
+  return fontSize === undefined ? Math.max(textScales[textSize], minScale) : fontSize / labelFont.size;
+}
+
+/** A label with a stated font size has its own line breaks, and no chip. */
+export function exactLabelShape(text: string, scale: number): LabelShape {
+  const { lines, width, height } = shapeOf(text.split("\n"), scale);
+  const padding = { x: 2 * scale * labelFont.paddingX, y: 2 * scale * labelFont.paddingY };
+  return { lines, width: width - padding.x, height: height - padding.y, scale, isExact: true };
 }
 
 /** Returns the scale that keeps a step's number 8 px on screen, unless its disc would cover the next connection. */

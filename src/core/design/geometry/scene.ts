@@ -46,9 +46,16 @@ export interface SceneAnnotation {
 /** The z-order, regardless of nesting. Containers and backdrops are behind all of these. */
 export const layers = { frame: 400, image: 450, edge: 500, component: 1000, note: 1050, selectedEdge: 1100 } as const;
 
+/** Returns true for an annotation that stacks among the components, and that can be a backdrop. */
+function stacksLikeShape(annotation: Annotation): boolean {
+  const { type, zIndex, pinnedTo } = annotation;
+  const isStacked = zIndex !== undefined && pinnedTo === undefined && type !== "text" && type !== "arrow";
+  return isStacked || isShapeAnnotation(annotation);
+}
+
 export function annotationLayer(annotation: Annotation): number {
   const { type } = annotation;
-  if (isShapeAnnotation(annotation)) return layers.component;
+  if (stacksLikeShape(annotation)) return layers.component;
   return layers[type === "frame" || type === "image" ? type : "note"];
 }
 
@@ -76,7 +83,7 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
       const box = annotationBox(annotation, at);
       boxedAnnotations.set(annotation.id, { annotation, box, ...definedFields({ image }) });
       const depth = (origins.get(annotation.parent) ?? canvasOrigin).depth + 1;
-      if (isShapeAnnotation(annotation)) shapes.push({ id: annotation.id, box, depth });
+      if (stacksLikeShape(annotation)) shapes.push({ id: annotation.id, box, depth });
     }
   }
   const allNodeBoxes = new Map([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
@@ -128,14 +135,15 @@ export function backdropsOf(design: Design, isContainer: IsContainer): Scene["ba
   return getOrCreate(backdropsByDesign, design, () => {
     const hasCandidates =
       [...design.nodes.values()].some((node) => canBeBackdrop(node, isContainer)) ||
-      [...design.annotations.values()].some(isShapeAnnotation);
+      [...design.annotations.values()].some(stacksLikeShape);
     return hasCandidates ? sceneOf(design, isContainer).backdrops : new Map();
   });
 }
 
-/** Edges route around notes, tables, shapes, and text of three lines or more. Shorter text can label an edge. */
-export function isObstacle({ type, shows, shape, text = "" }: Annotation): boolean {
-  return type === "note" || (shows ?? shape) !== undefined || (type === "text" && /\n.*\n/.test(text));
+/** Edges route around notes, tables, shapes, and text of three lines or more. Shorter or imported text can label one. */
+export function isObstacle({ type, shows, shape, fontSize, text = "" }: Annotation): boolean {
+  const isLongText = type === "text" && fontSize === undefined && /\n.*\n/.test(text);
+  return type === "note" || (shows ?? shape) !== undefined || isLongText;
 }
 
 function annotationBox(annotation: Annotation, at: Position): Box {

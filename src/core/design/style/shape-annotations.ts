@@ -1,6 +1,7 @@
 import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
+import { exactStyleOf } from "./exact-style.ts";
 
 export function isShapeAnnotation({ type, shape }: Annotation): boolean {
   return type === "text" && shape !== undefined;
@@ -25,5 +26,5 @@ const toShapeNode = memoize((annotation: Annotation): DesignNode => {
   const description = nonEmpty(otherLines.join("\n"));
   const cardStyle = (icon ?? image) === undefined ? undefined : ("icon" as const);
   const style = definedFields({ shape, icon, image, nameSide, size, cardStyle, highlight, textSize, align, dash });
-  return { id, kind: "undecided", name, ...definedFields({ description }), ...style };
+  return { id, kind: "undecided", name, ...definedFields({ description }), ...style, ...exactStyleOf(annotation) };
 });

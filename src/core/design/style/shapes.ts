@@ -5,6 +5,7 @@ import { userSettings } from "../guesses.ts";
 import { nodeSize } from "../node-sizes.ts";
 import { journeySources } from "../queries.ts";
 import { withoutBrokenCalls } from "../route.ts";
+import type { Shape } from "./style.ts";
 
 export function isShape(node: DesignNode | undefined): boolean {
   return node?.shape !== undefined;
@@ -13,6 +14,11 @@ export function isShape(node: DesignNode | undefined): boolean {
 /** A shape in the icon style shows its icon and name instead of an outline. It never shows metrics. */
 export function isOutlinedShape(node: DesignNode): boolean {
   return isShape(node) && node.cardStyle !== "icon";
+}
+
+/** Returns the plain shape that a node is drawn as, whether or not it has a type. Undefined for a card or an icon. */
+export function outlineOf(node: DesignNode | undefined): Shape | undefined {
+  return node?.cardStyle === "icon" || node?.collapsed === true ? undefined : (node?.shape ?? node?.outline);
 }
 
 /** A shape's connection is stored as display-only, but it looks like an ordinary one. */
@@ -50,8 +56,12 @@ export function settleShapes(design: Design, plainBoxId?: string): Design {
   return isSame ? design : withoutBrokenCalls({ ...design, nodes, edges });
 }
 
-/** The card has the shape's center, and at least the default size. */
+/** An imported shape keeps its look. Any other becomes a card with the same center, and at least the default size. */
 function asComponent(node: DesignNode): DesignNode {
+  if (node.fontSize !== undefined) {
+    const { shape: _, ...look } = node;
+    return { guessed: {}, ...look, ...definedFields({ outline: outlineOf(node) }) };
+  }
   const { shape: _shape, textSize: _textSize, align: _align, dash: _dash, size: before = nodeSize, ...rest } = node;
   const size = { width: Math.max(before.width, nodeSize.width), height: Math.max(before.height, nodeSize.height) };
   const position = node.position && {

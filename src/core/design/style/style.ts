@@ -68,7 +68,7 @@ export interface ExactStyle {
   readonly strokeColor?: string;
 }
 
-/** The exact look of a shape, outline, text, note, or frame. The text properties apply only with `fontSize`. */
+/** The exact look of a shape, outline, text, note, or frame. Most text properties apply only with `fontSize`. */
 export interface ExactBoxStyle extends ExactStyle {
   /** Default: middle in a shape, and top in a container, frame, note, or text. */
   readonly verticalAlign?: VerticalAlign;

@@ -119,6 +119,7 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
           className={classNames(
             styles["label"],
             isExpanded && styles["expanded"],
+            !isExpanded && placement?.shape.isExact && styles["exact"],
             !isExpanded && placement?.shape.disc && styles["bare"],
             isDimmed && styles["dimmed"],
           )}

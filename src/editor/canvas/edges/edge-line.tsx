@@ -1,7 +1,7 @@
-import { type CSSProperties, memo, useLayoutEffect, useRef } from "react";
+import { type CSSProperties, memo, useId, useLayoutEffect, useRef } from "react";
 import { type Ink, type LineAppearance, lineLayer, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
 import { linePath } from "#src/analysis/appearance/marks/line-marks.ts";
-import { canvasPalette } from "#src/analysis/appearance/palette.ts";
+import { canvasPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
@@ -17,7 +17,9 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 
 /** Prefers the design token of the same name, which follows forced colors. */
-export const inkValue = (ink: Ink): string => `var(--${ink}, ${canvasPalette[ink]})`;
+export function inkValue(ink: Ink): string {
+  return `var(--${ink in canvasPalette ? ink : "forced-line"}, ${resolveColor(ink, canvasPalette)})`;
+}
 
 /** Sets the variables that `edge.module.css` scales, to keep a line and its arrowheads visible at any zoom. */
 export function lineProps({ state, ink, isFaded, width, dashes, headShape }: LineAppearance): {
@@ -68,22 +70,26 @@ const inks: readonly Ink[] = [
 const shapes: readonly HeadShape[] = ["filled", "wide", "open"];
 const headId = (shape: HeadShape, ink: Ink): string => `${shape}-head-${ink}`;
 
+interface HeadMarkerProps {
+  readonly id: string;
+  readonly shape: HeadShape;
+  readonly ink: Ink;
+}
+
+function HeadMarker({ id, shape, ink }: HeadMarkerProps) {
+  return (
+    <marker id={id} orient="auto" overflow="visible" style={{ "--edge-color": inkValue(ink) } as CSSProperties}>
+      <path className={styles[shape === "open" ? "openHead" : "filledHead"]} d={headPaths[shape]} />
+    </marker>
+  );
+}
+
 /** Defines the SVG arrowhead markers that all edges share. */
 export function EdgeHeads() {
   return (
     <svg className={styles["heads"]} aria-hidden="true">
       {inks.flatMap((ink) =>
-        shapes.map((shape) => (
-          <marker
-            key={headId(shape, ink)}
-            id={headId(shape, ink)}
-            orient="auto"
-            overflow="visible"
-            style={{ "--edge-color": inkValue(ink) } as CSSProperties}
-          >
-            <path className={styles[shape === "open" ? "openHead" : "filledHead"]} d={headPaths[shape]} />
-          </marker>
-        )),
+        shapes.map((shape) => <HeadMarker key={headId(shape, ink)} id={headId(shape, ink)} shape={shape} ink={ink} />),
       )}
     </svg>
   );
@@ -100,6 +106,9 @@ export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected
     return () => svg?.removeAttribute("data-layer");
   }, [layer]);
   const path = linePath({ ...route, points }, line);
+  const ownMarker = useId();
+  const hasExactInk = !inks.includes(line.ink);
+  const marker = hasExactInk ? ownMarker : headId(line.headShape, line.ink);
   return (
     <>
       {layer <= 0 ? null : (
@@ -113,8 +122,9 @@ export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected
       <path ref={element} className={lineClassName(line)} d={path} />
       {line.isDouble ? <path className={styles["core"]} d={path} /> : null}
       {tipsOf(points, line).map((tip, index) => (
-        <ArrowHead key={index === 0 ? "end" : "start"} tip={tip} marker={headId(line.headShape, line.ink)} />
+        <ArrowHead key={index === 0 ? "end" : "start"} tip={tip} marker={marker} />
       ))}
+      {hasExactInk && <HeadMarker id={marker} shape={line.headShape} ink={line.ink} />}
     </>
   );
 });

@@ -188,6 +188,7 @@ const nodeFields: readonly (keyof DesignNode)[] = [
   "position",
   "size",
   "shape",
+  "outline",
   "cardStyle",
   "nameSide",
 ];

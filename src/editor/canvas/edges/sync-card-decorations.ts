@@ -109,7 +109,8 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
     const kind = catalog.get(node.kind);
     // A card with metrics has a count instead of sheets.
     const isSketch = !hasMetrics && state.redaction?.includes(id) !== true;
-    const sheets = kind && isSketch && id !== expandedId ? sheetCount(setSizeOf(node, kind).machineCount) : 0;
+    const sheets =
+      kind && isSketch && !node.outline && id !== expandedId ? sheetCount(setSizeOf(node, kind).machineCount) : 0;
     const tag = tags.get(id);
     const label = labels.get(id);
     if (label) decorations.set(id, intern(0, hasStep, size, tag, label));

@@ -1,6 +1,6 @@
 import { disturbedHitRatio } from "#src/analysis/appearance/edge-appearance.ts";
 import { type EdgeLabel, edgeLabel, edgeLabelShapes } from "#src/analysis/appearance/edge-label.ts";
-import { layoutShapeText } from "#src/analysis/appearance/marks/box-marks.ts";
+import { shapeTextArea } from "#src/analysis/appearance/marks/box-marks.ts";
 import { outsideEndsOf } from "#src/analysis/appearance/views/view-members.ts";
 import { routingDesignOf } from "#src/analysis/paths/routing-design.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -13,6 +13,7 @@ import { type LabelShape, labelScaleAt, stepScaleAt } from "#src/core/design/geo
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { backdropsOf } from "#src/core/design/geometry/scene.ts";
 import { drawnNodeOf } from "#src/core/design/style/shape-annotations.ts";
+import { outlineOf } from "#src/core/design/style/shapes.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { getOrCreate, lookUpAll, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
@@ -221,7 +222,7 @@ function obstaclesOf(design: Design, boxes: BoxesById): readonly Box[] {
   const backdrops = backdropsOf(design, isContainerKind);
   return [...boxes].flatMap(([id, box]) => {
     const [node, backdrop] = [drawnNodeOf(design, id), backdrops.get(id)];
-    if (node && backdrop) return node.shape === undefined ? [] : [layoutShapeText(node, box, backdrop.textSide).area];
+    if (node && backdrop) return outlineOf(node) ? [shapeTextArea(node, box, backdrop.textSide)] : [];
     const type = design.annotations.get(id)?.type;
     return (node !== undefined && isCard(node)) || type === "note" || type === "text" ? [box] : [];
   });

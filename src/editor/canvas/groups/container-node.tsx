@@ -3,7 +3,11 @@ import { type CSSProperties, memo } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
-import { containerAppearance, hasInnerContainer } from "#src/analysis/appearance/marks/box-marks.ts";
+import {
+  containerAppearance,
+  hasInnerContainer,
+  outlinedContainerOf,
+} from "#src/analysis/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { providerStyleOf } from "#src/analysis/appearance/provider-style.ts";
 import { fitTitleSize, layoutTitle, titleSizes, titleTextOf } from "#src/core/design/geometry/container-title.ts";
@@ -27,6 +31,7 @@ import { type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { NameEditor } from "../text/name-editor.tsx";
 import { describeContainerForScreenReader } from "../text/screen-reader-text.ts";
 import { requestToggle } from "./group-actions.ts";
+import { OutlinedBody } from "./outlined-body.tsx";
 import { ToggleButton } from "./toggle-button.tsx";
 
 /** The line height of `.title`. */
@@ -69,6 +74,7 @@ export const ContainerNode = memo(function ContainerNode({
   const logoUrl = useLogoUrl(record, context.kind);
   const Icon = kindIcons.get(record.kind);
   const hasNoTitle = isHiddenGroup(record);
+  const outlined = outlinedContainerOf(record);
   const isOpen = useSession(
     ({ design, selectedNodes }) =>
       hasNoTitle && [...selectedNodes].some((other) => ancestorsOf(design, other).includes(id)),
@@ -101,33 +107,37 @@ export const ContainerNode = memo(function ContainerNode({
         </span>
         <EdgeAnchor />
         <svg className={styles["body"]} aria-hidden="true">
-          {hasNoTitle ? null : <Marks marks={[body]} />}
-          <rect className={styles["rim"]} width={width} height={height} rx={16} />
+          {hasNoTitle || outlined ? null : <Marks marks={[body]} />}
+          {outlined && <OutlinedBody {...outlined} box={context.box} logoUrl={logoUrl} isRenaming={isRenaming} />}
+          <rect className={styles["rim"]} width={width} height={height} rx={outlined ? 0 : 16} />
         </svg>
-        <div
-          className={classNames(
-            styles["title"],
-            isBold && styles["coloredTitle"],
-            !hasMetricText(level) && styles["largeTitle"],
-          )}
-          style={{ fontSize, left: titleShift, maxWidth: `calc(100% - ${titleShift + toggleInset}px)` }}
-        >
-          {logoUrl === null ? Icon && hasIcon && <Icon /> : <BareLogo url={logoUrl} className={styles["logo"]} />}
-          {isRenaming ? (
-            <NameEditor id={id} name={name} className={styles["nameEditor"]} />
-          ) : hasNoTitle && !selected ? null : (
-            <span
-              className={styles["titleText"]}
-              style={titleStyle}
-              data-group-title
-              title={hasMetricText(level) ? undefined : name}
-            >
-              {title.lines.join("\n")}
-            </span>
-          )}
-          {severity === null || !hasMetricText(level) ? null : <RiskIcon id={id} severity={severity} />}
-        </div>
-        {isFar || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
+        {outlined && <RiskIcon id={id} severity={severity} className={styles["cornerRisk"]} />}
+        {outlined && !isRenaming ? null : (
+          <div
+            className={classNames(
+              styles["title"],
+              isBold && styles["coloredTitle"],
+              !hasMetricText(level) && styles["largeTitle"],
+            )}
+            style={{ fontSize, left: titleShift, maxWidth: `calc(100% - ${titleShift + toggleInset}px)` }}
+          >
+            {logoUrl === null ? Icon && hasIcon && <Icon /> : <BareLogo url={logoUrl} className={styles["logo"]} />}
+            {isRenaming ? (
+              <NameEditor id={id} name={name} className={styles["nameEditor"]} />
+            ) : hasNoTitle && !selected ? null : (
+              <span
+                className={styles["titleText"]}
+                style={titleStyle}
+                data-group-title
+                title={hasMetricText(level) ? undefined : name}
+              >
+                {title.lines.join("\n")}
+              </span>
+            )}
+            {severity === null || !hasMetricText(level) ? null : <RiskIcon id={id} severity={severity} />}
+          </div>
+        )}
+        {isFar || descendantCount === 0 || ((hasNoTitle || outlined) && !selected) ? null : (
           <ToggleButton id={id} isCollapsed={false} onToggle={() => requestToggle(session, [id], true)} />
         )}
       </div>

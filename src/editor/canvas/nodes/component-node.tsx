@@ -7,7 +7,7 @@ import { hasOwnAlert, tagAppearance, toneOf } from "#src/analysis/appearance/car
 import { hasFill, labelOverhang, layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
-import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
+import { isOutlinedShape, isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -40,6 +40,7 @@ import { CardTag } from "./card-tag.tsx";
 import dataStyles from "./data-line.module.css";
 import { IconCard, useIconNameSize } from "./icon-card.tsx";
 import { isPeerOfSelection } from "./is-peer-of-selection.ts";
+import { OutlineCard } from "./outline-card.tsx";
 import peerStyles from "./peer.module.css";
 import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
@@ -98,8 +99,9 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
         {handles}
       </div>
     );
+  const Body = outlineOf(node) === undefined || isExpanded ? Card : OutlineCard;
   return (
-    <Card
+    <Body
       sources={{
         node,
         kind,
@@ -131,7 +133,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
       ) : null}
       {size === "far" || journeyRole !== "on-path" ? null : <StepBadge id={id} />}
       {handles}
-    </Card>
+    </Body>
   );
 }, arePropsEqual);
 

@@ -22,7 +22,11 @@ export function ShapeBody({ node, width, height, editing, textSide }: ShapeBodyP
   const { textSize = "small", align = "center" } = node;
   const box = { x: 0, y: 0, width, height };
   const marks = shapeMarks(node, box, canvasPalette, textSide);
-  const style = { width: shapeTextBox(node, box).width, fontSize: textSizes[textSize], textAlign: align };
+  const style = {
+    width: shapeTextBox(node, box).width,
+    fontSize: node.fontSize ?? textSizes[textSize],
+    textAlign: align,
+  };
   return (
     <>
       <span id={descriptionId(node.id)} hidden>

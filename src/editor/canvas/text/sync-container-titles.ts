@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { isHiddenGroup } from "#src/analysis/appearance/is-group.ts";
+import { outlinedContainerOf, shapeTextArea } from "#src/analysis/appearance/marks/box-marks.ts";
 import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes, titleTextOf } from "#src/core/design/geometry/container-title.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
@@ -17,6 +18,11 @@ export function computeTitleBoxes(canvas: CanvasStore): BoxesById {
   for (const node of groups.design.nodes.values()) {
     const box = boxes.get(node.id);
     if (box === undefined || isCard(node) || isHiddenGroup(node)) continue;
+    const outlined = outlinedContainerOf(node);
+    if (outlined !== undefined) {
+      titles.set(node.id, shapeTextArea(outlined.shape, box));
+      continue;
+    }
     const name = node.name ?? catalog.get(node.kind)?.title ?? node.id;
     titles.set(node.id, titleBox(box, titleTextOf(name, node.description), fontSize, polylines));
   }
@@ -29,11 +35,11 @@ export function computeTitleBoxes(canvas: CanvasStore): BoxesById {
 export function syncContainerTitles(canvas: CanvasStore): () => void {
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
   const updateShifts = () => {
-    const { boxes } = canvas.getState();
+    const { boxes, groups } = canvas.getState();
     const shifts = new Map<string, number>();
     for (const [id, { x }] of computeTitleBoxes(canvas)) {
       const shift = x - titleInset.x - (boxes.get(id)?.x ?? x);
-      if (shift > 0) shifts.set(id, shift);
+      if (shift > 0 && groups.design.nodes.get(id)?.outline === undefined) shifts.set(id, shift);
     }
     canvas.setState({ titleShifts: shifts });
   };

@@ -1,6 +1,6 @@
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
-import type { LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
+import type { ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
 import { minBy, sumBy } from "#src/core/util/collections.ts";
 import type { JsonRecord } from "../../import/json-source.ts";
 
@@ -15,7 +15,9 @@ export interface DrawnStyle extends Style, LineStyle {
 }
 
 /** Gives a tool's own properties for each value of a style. If two values match equally well, the first one is read. */
-export type StyleTable = { readonly [Key in keyof DrawnStyle]?: Partial<Record<DrawnStyle[Key] & string, JsonRecord>> };
+export type StyleTable = {
+  readonly [Key in Exclude<keyof DrawnStyle, keyof ExactStyle>]?: Partial<Record<DrawnStyle[Key] & string, JsonRecord>>;
+};
 
 export const fontSizes: NonNullable<StyleTable["textSize"]> = {
   small: { fontSize: textSizes.small },

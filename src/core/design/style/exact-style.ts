@@ -1,0 +1,30 @@
+import { filterKeys } from "#src/core/util/collections.ts";
+import type { ExactBoxStyle, StyleKey } from "./style.ts";
+
+type ExactKey = keyof ExactBoxStyle;
+
+export const exactLineKeys: readonly ExactKey[] = ["fontSize", "textColor", "strokeColor"];
+
+/** `zIndex` is a position, so it's not part of a style. */
+export const exactBoxKeys: readonly ExactKey[] = [
+  ...exactLineKeys,
+  "verticalAlign",
+  "bold",
+  "descriptionSize",
+  "noWrap",
+  "textOffset",
+  "fillColor",
+  "strokeWidth",
+  "cornerRadius",
+];
+
+/** The fields that outrank a style property. Choosing a value for the property removes them. */
+export const overridingFields: Readonly<Partial<Record<StyleKey, readonly string[]>>> = {
+  color: ["fillColor", "strokeColor", "textColor"],
+  textSize: ["fontSize", "descriptionSize"],
+  cardStyle: ["outline"],
+};
+
+export function exactStyleOf(item: ExactBoxStyle): ExactBoxStyle {
+  return filterKeys({ ...item }, (key) => exactBoxKeys.some((exact) => exact === key));
+}
