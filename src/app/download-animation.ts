@@ -4,10 +4,11 @@ import { layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import { moveBox } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, boxAround, centerOf, moveBox } from "#src/core/design/geometry/box.ts";
 import { iconBoxOf, iconNameSize } from "#src/core/design/geometry/icon-box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { designName, recordName } from "#src/core/design/names.ts";
+import { outlineOf } from "#src/core/design/style/shapes.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -19,6 +20,12 @@ import { renderAnimation } from "#src/editor/workers/animation/render-animation.
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
 const maxPixels = 1_000_000;
+
+/** An outline has no space for metrics, so they go below it. */
+function boxBelowOutline(box: Box): Box {
+  const size = { width: Math.max(box.width, 140), height: 28 };
+  return boxAround({ x: centerOf(box).x, y: bottomOf(box) + size.height / 2 }, size);
+}
 
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
@@ -41,6 +48,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
   const nodeBoxes = new Map(
     [...scene.nodeBoxes].map(([id, box]) => {
       const node = design.nodes.get(id);
+      if (outlineOf(node)) return [id, boxBelowOutline(box)];
       if (node === undefined || iconBoxOf(node) === undefined) return [id, box];
       const options = { level: "whole", isSketch: false, nameSize: iconNameSize } as const;
       return [id, moveBox(layoutIcon(node, { name: recordName(node) }, options).box, box)];

@@ -45,7 +45,9 @@ export function lineAppearance(
   state: EdgeState,
   trafficWidth?: number,
 ): LineAppearance {
-  const plain = plainAppearance(style, mode, state);
+  // Every imported line has an exact color, mostly black, so that color yields to traffic and highlights.
+  const { strokeColor: _, ...named } = style;
+  const plain = plainAppearance(trafficWidth || state === "highlighted" ? named : style, mode, state);
   if (trafficWidth === undefined || state === "down") return plain;
   if (trafficWidth === 0) return state === "normal" ? { ...plain, isFaded: true, width: weights.thin } : plain;
   return {

@@ -8,6 +8,7 @@ const detailKeys = [
   ...Object.keys(boxStyleFields),
   "highlight",
   "outline",
+  "nameSide",
   "icon",
   "image",
   "description",

@@ -1,6 +1,6 @@
 import { cardScales, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
-import type { IconLayout } from "#src/analysis/appearance/icon-layout.ts";
-import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
+import { hasFill, type IconLayout } from "#src/analysis/appearance/icon-layout.ts";
+import { type DiagramPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
 import { type Box, boxAround, centerOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import type { FittedText } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
@@ -39,6 +39,7 @@ export function drawIconCard(box: Box, drawn: DrawnCard, layout: IconLayout, pai
 function drawText(box: Box, { card, node }: DrawnCard, layout: IconLayout, inks: DiagramPalette): string {
   const [align, fraction] = anchors[layout.align];
   const x = box.x + fraction * box.width;
+  const ink = resolveColor((!hasFill(card) && node.textColor) || "ink", inks);
   let top = box.y;
   const drawBlock = ({ lines, fontSize, lineHeight }: FittedText, style: Omit<TextStyle, "size">): string[] =>
     lines.map((line) => {
@@ -46,8 +47,8 @@ function drawText(box: Box, { card, node }: DrawnCard, layout: IconLayout, inks:
       return svgText(x, baselineAt(top - lineHeight / 2, fontSize), line, { ...style, size: fontSize, align });
     });
   return [
-    ...drawBlock(layout.name, { ink: inks.ink, isStrong: layout.isBold, isRightToLeft: isRightToLeft(card.name) }),
-    ...drawBlock(layout.description, { ink: node.fontSize === undefined ? inks.muted : inks.ink }),
+    ...drawBlock(layout.name, { ink, isStrong: layout.isBold, isRightToLeft: isRightToLeft(card.name) }),
+    ...drawBlock(layout.description, { ink: node.fontSize === undefined ? inks.muted : ink }),
     ...drawBlock(layout.data, { ink: inks.muted }),
   ].join("");
 }

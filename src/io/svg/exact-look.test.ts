@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { sketchAppearance } from "#src/analysis/appearance/card-appearance.ts";
+import { layoutOutlineNumbers, outlineMarks } from "#src/analysis/appearance/marks/outline-marks.ts";
 import { palettes, resolveColor } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
@@ -89,6 +91,19 @@ test("stacks nodes and annotations in one order, which Bring to front changes", 
   expect(textsOf(draw(design))).toEqual(["Copy", "Orders"]);
   const raised = required(valueOrNull(reorderItems(design, { ids: ["copy"], to: "front" })), "the design");
   expect(textsOf(draw(raised))).toEqual(["Orders", "Copy"]);
+});
+
+test("shows an outline's status and numbers, below the shape if they don't fit", () => {
+  const node: DesignNode = { ...api, outline: "rectangle" };
+  const status = { value: "130%", label: "busy", isUtilization: true };
+  const sketch = sketchAppearance(node, required(catalog.get("service"), "the type"));
+  const card = { ...sketch, state: "over", throughput: { value: "900", label: "req/s" }, status } as const;
+  const box = { ...position, ...size };
+  expect(outlineMarks(node, box, card, false, palettes.light)[0]?.attributes["fill"]).toBe(palettes.light.over);
+  const inside = layoutOutlineNumbers(node, box, card, "whole");
+  expect(inside?.text).toBe("900/s · 130%");
+  expect(inside?.box.y).toBeLessThan(size.height);
+  expect(layoutOutlineNumbers(node, { ...box, height: 30 }, card, "whole")?.box.y).toBeGreaterThan(30);
 });
 
 test("derives dark colors, and prints the light ones", () => {

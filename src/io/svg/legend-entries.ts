@@ -7,6 +7,7 @@ import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
 import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import { categoryColors, type DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/analysis/appearance/tile-shapes.ts";
+import { outlineOf } from "#src/core/design/style/shapes.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import { formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -114,7 +115,8 @@ export function legendEntries(
     hasWidths && (style === "solid" || style === "dashed") ? 3 : undefined;
   const categories = cards.flatMap(drawnCategories);
   const strokeStyles = meaningfulStrokes(edges);
-  const barStates = cards.flatMap(({ card }) =>
+  const withBars = cards.filter(({ node }) => outlineOf(node) === undefined);
+  const barStates = withBars.flatMap(({ card }) =>
     card.journeyRole ? [] : (card.shardBars ?? [card.bar]).map((bar) => bar?.state),
   );
   const severities = [...cards, ...containers]
@@ -136,7 +138,7 @@ export function legendEntries(
         lineAppearance({}, "solid", hasWidths ? "normal" : "highlighted", sampleWidth("solid")),
       ),
     ...usedKeys(barLabels, barStates).map((state) => barEntry(barLabels[state], [{ state, fill: barFills[state] }])),
-    cards.some(({ card }) => card.shardBars !== null) &&
+    withBars.some(({ card }) => card.shardBars !== null) &&
       barEntry(
         "Utilization by shard",
         [0.5, 0.7, 0.5].map((fill) => ({ fill, state: "ok" })),

@@ -53,10 +53,10 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
 };
 
 /** A card or an icon has no use for the look of the outline that it replaces. */
-const outlineFields: readonly string[] = ["outline", "nameSide", "textSize", "align", "dash", ...exactBoxKeys];
+const outlineFields: readonly string[] = ["outline", "textSize", "align", "dash", ...exactBoxKeys];
 
 function withoutOverride<Item extends StyledItem>(item: Item, key: StyleKey): Item {
-  const fields = key === "cardStyle" ? outlineFields : overridingFields[key];
+  const fields = key === "cardStyle" ? [...outlineFields, "nameSide"] : overridingFields[key];
   return copyFields({}, item, fields ?? []);
 }
 
@@ -76,18 +76,18 @@ interface PasteStyleArgs {
 
 /** Gives items the style of another item. Nodes of the same kind also get its settings. */
 export const pasteStyle: Command<PasteStyleArgs> = (design, { ids, from, kinds }) => {
-  const style = Object.fromEntries(
-    styleKeysOf(from, kinds.isContainer).map((key) => [key, styleValueOf(from, key) ?? null]),
-  );
+  // An outline replaces a card style, so it has none to give.
+  const keys = styleKeysOf(from, kinds.isContainer).filter((key) => key !== "cardStyle" || !isOverridden(from, key));
+  const style = Object.fromEntries(keys.map((key) => [key, styleValueOf(from, key) ?? null]));
   const named = setStyle(design, { ids, style, kinds });
   if (!named.ok) return named;
 
   function pasteExact<Item extends StyledItem>(item: Item): Item {
     if (!ids.includes(item.id)) return item;
-    const outlined = takesOutline(item, from, kinds) ? copyFields(from, item, outlineFields) : item;
+    const outlined = takesOutline(item, from, kinds) ? copyFields(from, item, [...outlineFields, "cardStyle"]) : item;
     // A line and a box share only their named styles, because a box can have no border.
-    const keys = exactKeysOf(outlined);
-    return keys === exactKeysOf(from) ? copyFields(from, outlined, keys) : outlined;
+    const fields = exactKeysOf(outlined);
+    return fields === exactKeysOf(from) ? copyFields(from, outlined, fields) : outlined;
   }
 
   const styled = {

@@ -5,6 +5,8 @@ type ExactKey = keyof ExactBoxStyle;
 
 export const exactLineKeys: readonly ExactKey[] = ["fontSize", "textColor", "strokeColor"];
 
+export const exactIconKeys: readonly ExactKey[] = ["fontSize", "textColor", "bold"];
+
 /** `zIndex` is a position, so it's not part of a style. */
 export const exactBoxKeys: readonly ExactKey[] = [
   ...exactLineKeys,

@@ -1,6 +1,6 @@
 import type { Annotation, DesignEdge, DesignNode } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
-import { exactBoxKeys, exactLineKeys, overridingFields } from "./exact-style.ts";
+import { exactBoxKeys, exactIconKeys, exactLineKeys, overridingFields } from "./exact-style.ts";
 import { isShapeAnnotation } from "./shape-annotations.ts";
 import type { Style, StyleKey } from "./style.ts";
 
@@ -49,6 +49,7 @@ export function isOverridden(item: StyledItem, key: StyleKey): boolean {
 /** Returns the exact fields that apply to an item. A card has none, and a live table's text is always Markdown. */
 export function exactKeysOf(item: StyledItem): readonly string[] {
   if ("source" in item || "ends" in item) return exactLineKeys;
+  if ("kind" in item && item.cardStyle === "icon") return exactIconKeys;
   if ("kind" in item) return (item.shape ?? item.outline) === undefined ? [] : exactBoxKeys;
   return item.shows === undefined && ["text", "note", "frame"].includes(item.type) ? exactBoxKeys : [];
 }

@@ -16,9 +16,9 @@ import { styleValues } from "#src/core/design/style/style.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 
-/** Prefers the design token of the same name, which follows forced colors. */
+/** Prefers the design token of the same name, which follows forced colors. Only they define `--exact-ink`. */
 export function inkValue(ink: Ink): string {
-  return `var(--${ink in canvasPalette ? ink : "forced-line"}, ${resolveColor(ink, canvasPalette)})`;
+  return `var(--${ink in canvasPalette ? ink : "exact-ink"}, ${resolveColor(ink, canvasPalette)})`;
 }
 
 /** Sets the variables that `edge.module.css` scales, to keep a line and its arrowheads visible at any zoom. */

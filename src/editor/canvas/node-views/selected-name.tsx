@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { isShape } from "#src/core/design/style/shapes.ts";
+import { isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useBox, useCanvas } from "../canvas-context.ts";
@@ -23,7 +23,7 @@ export function SelectedName(): ReactElement | null {
     if (node?.name === undefined || state.selectedNodes.size > 1) return null;
     if (size === "far") return node.name;
     const options = { level: size, isSketch: !shouldShowMetrics(state) };
-    if (!isCard(node) || isShape(node) || node.cardStyle === "icon") return null;
+    if (!isCard(node) || isShape(node) || outlineOf(node) || node.cardStyle === "icon") return null;
     const text = { name: node.name, subtitle: "", description: node.description };
     return layoutCard(text, (!node.collapsed && node.size) || nodeSize, options).name.isShrunk ? node.name : null;
   });

@@ -9,6 +9,7 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
+import { inkValue } from "../edges/edge-line.tsx";
 import { registerLabel } from "../edges/sync-card-decorations.ts";
 import type { NodeTextField } from "../text/node-text-editor.tsx";
 import cardStyles from "./card.module.css";
@@ -64,7 +65,7 @@ export function IconCard(props: IconCardProps): ReactElement {
             node.fontSize !== undefined && styles["exact"],
             !layout.isBold && styles["regular"],
           )}
-          style={textStyle}
+          style={hasFill || !node.textColor ? textStyle : { ...textStyle, color: inkValue(node.textColor) }}
         />
         {metrics}
       </div>
