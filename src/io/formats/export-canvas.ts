@@ -9,7 +9,7 @@ import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { without } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
-import { type Box, containsBox } from "#src/core/design/geometry/box.ts";
+import { type Box, type BoxesById, containsBox } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -22,6 +22,7 @@ import { outgoingDesign } from "../outgoing-design.ts";
 import { diagramAppearance } from "../svg/diagram-appearance.ts";
 import { addDetails } from "./bracketed-details.ts";
 import type { DrawnStyle } from "./drawing/drawn-style.ts";
+import { sideAt } from "./drawing/rotation.ts";
 import { buildOutline, type OutlineNode, type ShapeClass } from "./export-outline.ts";
 import type { ExportInput } from "./formats.ts";
 
@@ -192,4 +193,17 @@ export function inkOf({ color }: DrawnStyle, defaultInk = palettes.light.ink): s
 export function anchorOf(point: Position, box: Box): readonly [x: number, y: number] {
   const fraction = (offset: number, length: number) => Number(clamp(offset / length, 0, 1).toFixed(4));
   return [fraction(point.x - box.x, box.width), fraction(point.y - box.y, box.height)];
+}
+
+/** Returns the sides that an exported arrow's anchors are read as. */
+export function sidesOf({ source, target, points }: ExportArrow, boxes: BoxesById): DrawnStyle {
+  const sideOf = (box: Box | undefined, point: Position | undefined) => {
+    if (box === undefined || point === undefined) return undefined;
+    const [x, y] = anchorOf(point, box);
+    return sideAt({ x, y }, { x: 0, y: 0, width: 1, height: 1 });
+  };
+  return definedFields({
+    sourceSide: sideOf(boxes.get(source), points[0]),
+    targetSide: sideOf(boxes.get(target), points.at(-1)),
+  });
 }

@@ -14,7 +14,7 @@ interface DrawnElement {
   readonly record?: unknown;
   /** Every style of an exported element, but only the chosen styles of any other. */
   readonly style?: DrawnStyle | undefined;
-  /** Every style, including the tool's defaults. */
+  /** Every style, including the tool's defaults. It draws a shape's text where the tool does, relative to `box`. */
   readonly appearance?: DrawnStyle | undefined;
 }
 
@@ -23,6 +23,8 @@ export interface Shape extends DrawnElement {
   readonly form: "box" | "frame" | "icon" | "text" | "note" | "junction";
   /** As the tool displays it, after any rotation. In absolute coordinates. */
   readonly box: Box;
+  /** The label as it's displayed, line for line, without the text of `parts`. Defaults to `label`. */
+  readonly text?: string | undefined;
   /** The area of a label that's drawn outside the shape. */
   readonly labelBox?: Box | undefined;
   /** The side of the shape that `labelBox` is on. */
@@ -41,6 +43,8 @@ export interface Shape extends DrawnElement {
   readonly image?: string | undefined;
   /** The strokes of a polygon or of a hand-drawn icon. */
   readonly artwork?: readonly Stroke[] | undefined;
+  /** Pieces that are only drawn, such as a table's title bar and rows. They're behind the shape's own text. */
+  readonly parts?: readonly Shape[] | undefined;
   /** True for a box that has no outline, fill, or text. */
   readonly isInvisible?: boolean;
   /** True if what's behind the shape shows through it. */
@@ -54,6 +58,8 @@ export interface Stroke {
   readonly points: readonly Position[];
   readonly color: Color | undefined;
   readonly width?: number | undefined;
+  /** The exact colors. A closed stroke can have a fill. */
+  readonly appearance?: DrawnStyle | undefined;
 }
 
 export interface LineEnd {

@@ -1,22 +1,22 @@
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
-import type { ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
+import type { ExactBoxStyle, LineStyle, Shape, Style, StyleKey } from "#src/core/design/style/style.ts";
 import { minBy, sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { JsonRecord } from "../../import/json-source.ts";
 
 /** How an element of another tool looks, in Plimsoll's terms. */
-export interface DrawnStyle extends Style, LineStyle {
+export interface DrawnStyle extends Style, LineStyle, ExactBoxStyle {
   readonly shape?: Shape;
   readonly size?: Size;
-  /** The exact size of a shape's or a line's label. */
-  readonly fontSize?: number;
-  /** Where a label is inside its shape. */
-  readonly verticalAlign?: "top" | "middle" | "bottom";
+  readonly link?: string;
+  /** Turns the text around the center of its box, in degrees clockwise. */
+  readonly textAngle?: number;
 }
 
 /** Gives a tool's own properties for each value of a style. If two values match equally well, the first one is read. */
 export type StyleTable = {
-  readonly [Key in Exclude<keyof DrawnStyle, keyof ExactStyle>]?: Partial<Record<DrawnStyle[Key] & string, JsonRecord>>;
+  readonly [Key in StyleKey | "shape"]?: Partial<Record<NonNullable<DrawnStyle[Key]>, JsonRecord>>;
 };
 
 export const fontSizes: NonNullable<StyleTable["textSize"]> = {
@@ -42,12 +42,8 @@ export function fromNative(table: StyleTable, native: JsonRecord): DrawnStyle {
   return Object.fromEntries(rows.map(([key, values]) => [key, minBy(Object.entries(values), distanceTo)?.[0]]));
 }
 
-/** Returns the side that's nearest to an anchor, which is given as fractions of the shape's width and height. */
-export function sideAt([x, y]: readonly number[]): Side | undefined {
-  if (x === undefined || y === undefined) return undefined;
-  if (Math.abs(x - 0.5) >= Math.abs(y - 0.5)) return x < 0.5 ? "left" : "right";
-  return y < 0.5 ? "top" : "bottom";
-}
+/** Returns a size that a design can store. */
+export const toFontSize = (size: number): number => Math.round(10 * clamp(size, 1, 1000)) / 10;
 
 /** Plimsoll's defaults, and values that don't suit a drawing after it gets a new layout and call directions. */
 const unstyledValues: readonly unknown[] = ["small", "left", "solid", "thin", "end", "none", "elbow", "straight"];

@@ -1,7 +1,7 @@
 import type { PatternTable } from "../../import/collections.ts";
 import { matchRow } from "../../import/collections.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
-import { quarterTurnsOf } from "./style-table.ts";
+import { turnsOf } from "./style-table.ts";
 
 /**
  * Icon IDs that the name table doesn't know or would misread, by the words to look up instead. Every other ID is looked
@@ -100,11 +100,6 @@ export function findStencilIcon(style: ReadonlyMap<string, string>): string | un
   return (set && findIconId(name, set)) ?? findIconId(words, set) ?? undefined;
 }
 
-function isOnItsSide(style: ReadonlyMap<string, string>): boolean {
-  const facesSideways = /^(?:north|south)$/.test(style.get("direction") ?? "");
-  return facesSideways !== (quarterTurnsOf(style) % 2 === 1);
-}
-
 /** Returns the words for what a cell's style depicts, or undefined for a plain shape or an embedded image. */
 export function findIconWords(style: ReadonlyMap<string, string>): string | undefined {
   const shape = style.get("shape") ?? style.get("") ?? "";
@@ -120,7 +115,7 @@ export function findIconWords(style: ReadonlyMap<string, string>): string | unde
     .replace(/^group |(?: (?:\d+x\d+|\d|icon|logo|tag|feature|alt\d?|blue|white|black))+$/g, "")
     .replace(/^(cylinder|person)\d\w?$/, "$1");
   // A cylinder on its side is a pipe.
-  if (id === "cylinder" && isOnItsSide(style)) return "queue";
+  if (id === "cylinder" && turnsOf(style) % 2 === 1) return "queue";
   const prefix = matchRow(iconSets, image ?? shape);
   const words = wordsById.get(`${prefix}:${id}`) ?? wordsById.get(id);
   if (words !== undefined || /^(?:cloud|lock)$|arrow|edge(?: double)?$/.test(id)) return words;

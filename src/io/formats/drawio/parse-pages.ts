@@ -11,6 +11,7 @@ import { maxElements } from "../drawing/drawing.ts";
 
 export interface Page {
   readonly name: string;
+  readonly background: string | undefined;
   readonly cells: readonly { readonly element: XmlElement; readonly line: number }[];
   /** The file's embedded images, in base64. A style refers to one as "image=data:INDEX". */
   readonly images: readonly string[];
@@ -47,7 +48,8 @@ export function parsePages(text: string): readonly Page[] {
     const elements = childrenOf(childrenOf(model, "root")[0]);
     budget.cells -= elements.length + 1;
     if (budget.cells < 0) throw errorOnLine(tooLargeMessage, line);
-    pages.push({ name, images, cells: elements.map((element) => ({ element, line: plain ? lineOf(element) : line })) });
+    const cells = elements.map((element) => ({ element, line: plain ? lineOf(element) : line }));
+    pages.push({ name, background: model?.attributes["background"], images, cells });
   }
   if (pages.length === 0) throw errorOnLine("The file contains no draw.io diagram.");
   return pages;

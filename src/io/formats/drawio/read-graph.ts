@@ -15,10 +15,11 @@ function readPage(page: Page, file: string): GraphPage {
     message: `Skipped the hidden layer${name && ` “${name.slice(0, 80)}”`}. To import it, show it in draw.io and save the file.`,
     at: { file, line },
   }));
+  const lossWarnings = (drawing.warnings ?? []).map((message) => ({ message }));
   const { name } = page;
   const isDetail =
     drawing.c4Components > graph.components.length / 4 ||
     /class|sequence|legend|\b(?:old|draft|copy|erd?)\b/i.test(name);
   const weight = isDetail ? 1 / 3 : /architect|overview|container|infra|deploy/i.test(name) ? 1.5 : 1;
-  return { name, weight, graph: { ...graph, warnings: [...graph.warnings, ...layerWarnings] } };
+  return { name, weight, graph: { ...graph, warnings: [...graph.warnings, ...lossWarnings, ...layerWarnings] } };
 }

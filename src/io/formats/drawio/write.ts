@@ -9,10 +9,18 @@ import { outgoingDesign } from "../../outgoing-design.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
 import { diagramName } from "../../svg/view-labels.ts";
 import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
-import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape, fillOf, inkOf } from "../export-canvas.ts";
+import {
+  anchorOf,
+  buildExportCanvas,
+  type ExportArrow,
+  type ExportShape,
+  fillOf,
+  inkOf,
+  sidesOf,
+} from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
 import { toNoteHtml } from "./note-html.ts";
-import { parseStyle, readStyle, styleTable } from "./style-table.ts";
+import { outlines, parseStyle, readStyle, styleTable } from "./style-table.ts";
 
 const styles: Readonly<Record<ExportShape["form"], string>> = {
   person: "ellipse;",
@@ -84,6 +92,7 @@ function writeShape(shape: ExportShape, boxes: BoxesById): string {
   const isMarkdown = form === "note" || form === "text";
   const style =
     styles[form] +
+    (shape.style.shape ? outlines[shape.style.shape].style : "") +
     formatStyle(shape.style, {
       html: Number(isMarkdown),
       fillColor: fillOf(shape) ?? "none",
@@ -116,7 +125,10 @@ function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
     key,
     label,
     strokeStyle === undefined ? "Arrow" : lineDescriptions[strokeStyle],
-    { ...record, exportedStyle: { ...readStyle(parseStyle(style)), labelAt: (labelX + 1) / 2 } },
+    {
+      ...record,
+      exportedStyle: { ...readStyle(parseStyle(style), true), ...sidesOf(arrow, boxes), labelAt: (labelX + 1) / 2 },
+    },
     `<mxCell style="${style}" edge="1" parent="1"${source && ` source="${source}"`}${target && ` target="${target}"`}>${geometry}</mxCell>`,
   );
 }

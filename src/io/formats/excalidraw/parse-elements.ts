@@ -2,6 +2,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { parseLink } from "#src/core/design/text/parse-link.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import {
@@ -18,6 +19,7 @@ import {
 import { errorOnLine } from "../../import/read-error.ts";
 import { maxElements, toCoordinate } from "../drawing/drawing.ts";
 import { rotate } from "../drawing/geometry.ts";
+import { turnBox } from "../drawing/rotation.ts";
 import { decodeScene } from "./decode-scene.ts";
 
 export interface Element {
@@ -25,7 +27,12 @@ export interface Element {
   readonly line: number;
   readonly type: string;
   readonly text: string;
+  /** As it's displayed, after its rotation. */
   readonly box: Box;
+  /** Before the rotation. */
+  readonly storedBox: Box;
+  /** The rotation, clockwise. */
+  readonly degrees: number;
   /** The points of a line or an arrow, in absolute coordinates. */
   readonly points: readonly Position[];
   /** Innermost first. */
@@ -35,14 +42,26 @@ export interface Element {
   readonly fields: JsonRecord;
   /** An image's file, in base64. */
   readonly image?: string;
+  /** Set if it leads to a web page. */
+  readonly link: string | undefined;
+  /** The text that's bound to the element, once `readDrawing` has found it. */
+  readonly label?: Element | undefined;
 }
 
+export const customDataOf = ({ fields }: Element): JsonRecord => asRecord(fields["customData"]);
+
 /** A longer path is sampled evenly. */
-const maxPoints = { line: 24, freehand: 200 } as const;
+const maxPoints = { line: 100, freehand: 200 } as const;
 const maxGroups = 32;
 
-/** Returns the elements of a scene, without the deleted ones, or throws a `ReadError`. */
-export function parseElements(text: string): readonly Element[] {
+export interface Scene {
+  /** From back to front, without the deleted ones. */
+  readonly elements: readonly Element[];
+  readonly background: unknown;
+}
+
+/** Throws a `ReadError` if the text has no scene. */
+export function parseElements(text: string): Scene {
   const isImage = /^\s*</.test(text);
   const json = isImage ? decodeScene(fromBase64(payloadOf(text)) ?? new Uint8Array()) : text;
   const scene = tryParseJson(json ?? "");
@@ -51,7 +70,7 @@ export function parseElements(text: string): readonly Element[] {
     const { message, line } = describeJsonError(text);
     throw errorOnLine(message, line);
   }
-  const { elements, files } = asRecord(scene);
+  const { elements, files, appState } = asRecord(scene);
   if (!Array.isArray(elements)) throw errorOnLine('The Excalidraw file has no "elements" list.');
   const all = asRecords(elements).filter(({ isDeleted }) => isDeleted !== true);
   if (all.length > maxElements)
@@ -60,11 +79,15 @@ export function parseElements(text: string): readonly Element[] {
   // An entry in `boundElements` has an ID too, but at most a type follows it.
   const lines = indexLines({ path: "", text }, /"id"\s*:\s*"([^"]{0,100})"(?!\s*(?:,\s*"type"\s*:\s*"\w+"\s*)?\})/g);
   const parsed = all.map((fields, index) => parseElement(fields, index, lines.get(asString(fields["id"]))?.line ?? 1));
-  return [...keyBy(parsed, (element) => element.key).values()].map((element) => {
+  const withImages = [...keyBy(parsed, (element) => element.key).values()].map((element) => {
     const url = asString(asRecord(asRecord(files)[asString(element.fields["fileId"])])["dataURL"]);
     return url === "" ? element : { ...element, image: url.slice(url.indexOf(",") + 1) };
   });
+  return { elements: withImages, background: asRecord(appState)["viewBackgroundColor"] };
 }
+
+/** A link to another element has the scene's own address, with the element in its query. */
+const toWebLink = (link: string): string | undefined => (/[?&]element=/.test(link) ? undefined : parseLink(link));
 
 function payloadOf(svg: string): string {
   const start = svg.indexOf("payload-start");
@@ -91,7 +114,9 @@ function parseElement(fields: JsonRecord, index: number, line: number): Element 
       return { x: x + toCoordinate(dx), y: y + toCoordinate(dy) };
     });
   const isPath = Array.isArray(points) || width < 0 || height < 0;
-  const box = isPath ? boundingBoxOf(unrotated.map(pointBox)) : { x, y, width, height };
+  const storedBox = isPath ? boundingBoxOf(unrotated.map(pointBox)) : { x, y, width, height };
+  const rotated = angle === 0 ? unrotated : unrotated.map((point) => rotate(point, centerOf(storedBox), angle));
+  const degrees = (angle * 180) / Math.PI;
   // Scenes that a program generates use `label`, `start`, and `end` instead of bound elements.
   const keyOf = (binding: unknown, skeleton: unknown) =>
     asText(asRecord(binding)["elementId"] ?? asRecord(skeleton)["id"]);
@@ -100,10 +125,13 @@ function parseElement(fields: JsonRecord, index: number, line: number): Element 
     line,
     type: asString(type),
     text: asString(originalText) || asString(text ?? name ?? asRecord(label)["text"]),
-    box,
-    points: angle === 0 ? unrotated : unrotated.map((point) => rotate(point, centerOf(box), angle)),
+    box: isPath ? boundingBoxOf(rotated.map(pointBox)) : turnBox(storedBox, degrees),
+    storedBox,
+    degrees,
+    points: rotated,
     groups: asList(groupIds).slice(0, maxGroups).map(asString),
     ends: [keyOf(startBinding, start), keyOf(endBinding, end)],
+    link: toWebLink(asString(fields["link"])),
     fields,
   };
 }

@@ -5,6 +5,9 @@ import { parseElements } from "./parse-elements.ts";
 import { readDrawing } from "./read-drawing.ts";
 
 export const readGraph: GraphReader = (input) =>
-  readDrawingFile(input, parseElements, (elements, file) => [
-    { name: "Whole canvas", graph: drawingToGraph(readDrawing(elements), file) },
-  ]);
+  readDrawingFile(input, parseElements, (scene, file) => {
+    const drawing = readDrawing(scene);
+    const graph = drawingToGraph(drawing, file);
+    const lossWarnings = (drawing.warnings ?? []).map((message) => ({ message }));
+    return [{ name: "Whole canvas", graph: { ...graph, warnings: [...graph.warnings, ...lossWarnings] } }];
+  });

@@ -3,17 +3,18 @@ import { catchReadError } from "../../import/read-error.ts";
 import { titleFromFileName } from "../../text-syntax/open-text.ts";
 import type { FormatReader } from "../format-reader.ts";
 import { importCanvas, isExport } from "../import-canvas.ts";
-import { parseElements } from "./parse-elements.ts";
-import { customDataOf, readDrawing } from "./read-drawing.ts";
+import { customDataOf, parseElements } from "./parse-elements.ts";
+import { readDrawing } from "./read-drawing.ts";
 
 /** Restores the design from a file that Plimsoll exported. A broken file is left to `readGraph`, which explains it. */
 export const reader: FormatReader = {
   readText(fileName, text, kinds) {
     const mayBeExport = text.includes('"plimsoll"') || /^\s*</.test(text);
-    const elements = mayBeExport && valueOrNull(catchReadError(() => parseElements(text)));
-    if (!elements) return null;
+    const scene = mayBeExport && valueOrNull(catchReadError(() => parseElements(text)));
+    if (!scene) return null;
+    const { elements } = scene;
     const rest = elements.map((element) => customDataOf(element)["plimsollFile"]).find((file) => file !== undefined);
-    const drawing = { ...readDrawing(elements), rest };
+    const drawing = { ...readDrawing(scene), rest };
     if (!isExport(drawing)) return null;
     const hasArtwork = elements.some(({ type }) => ["image", "freedraw", "line"].includes(type));
     const warnings = [

@@ -5,7 +5,7 @@ import { parseElements } from "./parse-elements.ts";
 import { writeExcalidraw } from "./write.ts";
 
 const design = await templateDesign("three-tier-vpc");
-const elements = parseElements(writeExcalidraw({ design, report: null }));
+const { elements } = parseElements(writeExcalidraw({ design, report: null }));
 
 const byKey = new Map(elements.map((element) => [element.key, element]));
 

@@ -7,7 +7,15 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import type { JsonRecord } from "../../import/json-source.ts";
 import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
-import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape, fillOf, inkOf } from "../export-canvas.ts";
+import {
+  anchorOf,
+  buildExportCanvas,
+  type ExportArrow,
+  type ExportShape,
+  fillOf,
+  inkOf,
+  sidesOf,
+} from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
 import { toNoteText } from "../note-text.ts";
 import { readStyle, styleTable } from "./style-table.ts";
@@ -106,7 +114,7 @@ function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): 
     ...toNative(styleTable, style),
     boundElements: texts.map(({ id, type }) => ({ id, type })),
   };
-  const plimsoll = { ...record, exportedStyle: readStyle(arrowElement, texts[0]) };
+  const plimsoll = { ...record, exportedStyle: { ...readStyle(arrowElement, texts[0]), ...sidesOf(arrow, boxes) } };
   return [{ ...arrowElement, customData: { plimsoll } }, ...texts];
 }
 

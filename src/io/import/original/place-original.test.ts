@@ -160,7 +160,7 @@ test("puts a component into the filled box that's in front of another", () => {
 });
 
 test("keeps the caption of an unconnected icon beside it", () => {
-  const style = `shape=mxgraph.aws4.role;labelPosition=right;${font}`;
+  const style = `shape=mxgraph.aws4.role;labelPosition=right;align=left;${font}`;
   const drawn = importCells(
     mxVertex("users", "Users", [-400, 0, 200, 80], font),
     mxVertex("role", "Task role", [0, 300, 40, 40], style),

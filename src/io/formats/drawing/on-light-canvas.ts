@@ -1,0 +1,46 @@
+import { areaOf } from "#src/core/design/geometry/box.ts";
+import { ascending, definedFields, minOf } from "#src/core/util/collections.ts";
+import type { Drawing, Shape, Stroke } from "./drawing.ts";
+import type { DrawnStyle } from "./drawn-style.ts";
+import { invertLightness, isDark, toExactColor } from "./exact-color.ts";
+import { indexByBox } from "./geometry.ts";
+
+/** A design has no translucent fills, so a shape that has one goes behind the smaller shapes that show through it. */
+export function withTranslucentBehind(shapes: readonly Shape[], translucentKeys: ReadonlySet<string>): Shape[] {
+  const stack = shapes.map((shape, level) => ({ shape, level, box: shape.box }));
+  const findNear = indexByBox(translucentKeys.size > 0 ? stack : [], 1);
+  for (const item of stack.filter(({ shape }) => translucentKeys.has(shape.key))) {
+    const covered = findNear(item.box, -1).filter(({ box }) => areaOf(box) < areaOf(item.box));
+    item.level = minOf(covered, ({ level }) => level - 1e-6, item.level);
+  }
+  return stack.sort(ascending(({ level }) => level)).map(({ shape }) => shape);
+}
+
+/** A design's colors are those of the light theme, so a drawing on a dark page gets the opposite lightness. */
+export function onLightCanvas<Read extends Drawing>(drawing: Read, background: unknown): Read {
+  if (!isDark(toExactColor(background))) return drawing;
+  const invertStroke = (stroke: Stroke): Stroke => invertColors(stroke);
+  const invertShape = (shape: Shape): Shape => ({
+    ...invertColors(shape),
+    artwork: shape.artwork?.map(invertStroke),
+    parts: shape.parts?.map(invertShape),
+  });
+  return {
+    ...drawing,
+    shapes: drawing.shapes.map(invertShape),
+    // A line that has the tool's default color is dark, whatever the page.
+    lines: drawing.lines.map((line) => (isDark(line.appearance?.strokeColor) ? line : invertColors(line))),
+    strokes: drawing.strokes?.map(invertStroke) ?? [],
+    warnings: [...(drawing.warnings ?? []), "The dark background is drawn light, with the colors adjusted to it."],
+  };
+}
+
+function invertColors<Item extends { readonly appearance?: DrawnStyle | undefined }>(item: Item): Item {
+  const { fillColor, strokeColor, textColor } = item.appearance ?? {};
+  const inverted = definedFields({
+    fillColor: fillColor && invertLightness(fillColor),
+    strokeColor: strokeColor && invertLightness(strokeColor),
+    textColor: textColor && invertLightness(textColor),
+  });
+  return { ...item, appearance: { ...item.appearance, ...inverted } };
+}

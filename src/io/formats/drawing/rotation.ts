@@ -1,0 +1,47 @@
+import type { Position } from "#src/core/design/document.ts";
+import { type Box, boxAround, centerOf } from "#src/core/design/geometry/box.ts";
+import type { Side } from "#src/core/design/style/style.ts";
+import { rotate } from "./geometry.ts";
+
+// A design's shapes are upright, so a rotated one gets the nearest quarter turn. Angles are in degrees, clockwise.
+
+/** Nobody sees a smaller tilt. */
+const maxTilt = 3;
+
+/** Returns 0 to 3. */
+export function quarterTurnsOf(degrees: number): number {
+  return ((Math.round(degrees / 90) % 4) + 4) % 4;
+}
+
+export function isTilted(degrees: number): boolean {
+  return Math.abs(degrees - 90 * Math.round(degrees / 90)) > maxTilt;
+}
+
+/** Returns the area that a box covers after it's rotated around its center. */
+export function turnBox(box: Box, degrees: number): Box {
+  const isSideways = quarterTurnsOf(degrees) % 2 === 1;
+  return isSideways ? boxAround(centerOf(box), { width: box.height, height: box.width }) : box;
+}
+
+/** Returns where a point of a box is after `turnBox`. */
+export function turnPoint(point: Position, box: Box, degrees: number): Position {
+  const turns = quarterTurnsOf(degrees);
+  return turns === 0 ? point : rotate(point, centerOf(box), (turns * Math.PI) / 2);
+}
+
+/** Returns the side that a line pinned to this point leaves from. The center has none. */
+export function sideAt(point: Position, box: Box): Side | undefined {
+  const center = centerOf(box);
+  const x = (point.x - center.x) / (box.width || 1);
+  const y = (point.y - center.y) / (box.height || 1);
+  if (Math.hypot(x, y) < 0.01) return undefined;
+  // The margin keeps rounding errors from deciding a corner.
+  if (Math.abs(x) >= Math.abs(y) - 1e-6) return x < 0 ? "left" : "right";
+  return y < 0 ? "top" : "bottom";
+}
+
+/** Returns an angle from -179 to 180, or undefined for level text. */
+export function toTextAngle(degrees: number): number | undefined {
+  const angle = Math.round(degrees - 360 * Math.ceil((degrees - 180) / 360));
+  return Math.abs(angle) <= maxTilt ? undefined : angle;
+}

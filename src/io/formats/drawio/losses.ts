@@ -1,0 +1,116 @@
+import { parseLink } from "#src/core/design/text/parse-link.ts";
+import type { Shape } from "../drawing/drawing.ts";
+import { toExactColor } from "../drawing/exact-color.ts";
+import type { Loss } from "../drawing/losses.ts";
+import { isTilted } from "../drawing/rotation.ts";
+import { type Font, isSameFont } from "./html-to-text.ts";
+import type { Cell } from "./parse-cells.ts";
+import { findPoint, pointOf } from "./place-cells.ts";
+import { directionOf, isArrowhead, outlineOf, rotationOf } from "./style-table.ts";
+
+interface ShownCell {
+  readonly cell: Cell;
+  readonly shape: Shape | undefined;
+  /** The labels of a line. */
+  readonly labels: readonly Cell[];
+  /** True for a label or a shape that's attached to a line. */
+  readonly isOnLine: boolean;
+}
+
+/** A label that's farther from its line looks misplaced on it. In pixels. */
+const maxLabelDistance = 25;
+
+const fontsOf = ({ labelLines }: Cell): readonly Font[] => labelLines.flatMap(({ fonts }) => fonts);
+
+/** Everything visible in draw.io that a design can't store, with the most noticeable first. */
+export const losses: readonly Loss<ShownCell>[] = [
+  {
+    noun: "icon",
+    outcome: "not in Plimsoll's icon sets",
+    applies: ({ shape }) => shape?.form === "icon" && (shape.iconId ?? shape.image) === undefined && !isPerson(shape),
+  },
+  {
+    noun: "image",
+    outcome: "missing from a label or a line",
+    applies: ({ cell, isOnLine }) => cell.hasImageInLabel || (isOnLine && cell.label === "" && isPicture(cell)),
+  },
+  {
+    noun: "special shape",
+    outcome: "drawn with a simpler outline",
+    applies: ({ cell, shape }) => shape !== undefined && isSimplified(cell, shape),
+  },
+  {
+    noun: "rotated or flipped shape",
+    outcome: "drawn upright",
+    applies: ({ cell, shape }) => shape !== undefined && isTurned(cell, shape),
+  },
+  {
+    noun: "line label",
+    outcome: "moved onto the line or joined with another",
+    applies: ({ labels }) => labels.length > 1 || labels.some(isBesideLine),
+  },
+  {
+    noun: "line",
+    outcome: "drawn with plain ends",
+    applies: ({ cell }) => cell.isEdge && ["startArrow", "endArrow"].some((end) => isSymbol(cell.style.get(end))),
+  },
+  {
+    noun: "label",
+    outcome: "drawn without italics, underlining, or mixed formatting",
+    applies: ({ cell }) => fontsOf(cell).some(({ isDecorated }) => isDecorated) || hasMixedFonts(cell),
+  },
+  {
+    noun: "label",
+    outcome: "drawn in Plimsoll's font",
+    applies: ({ cell }) => fontsOf(cell).some(({ family }) => distinctFamilies.test(family)),
+  },
+  {
+    noun: "item",
+    outcome: "drawn without a shadow, gradient, or sketch effect",
+    applies: ({ cell: { style }, shape }) =>
+      shape?.form !== "icon" &&
+      shape?.form !== "text" &&
+      (["shadow", "sketch", "comic", "glass"].some((effect) => style.get(effect) === "1") ||
+        (shape?.form === "box" && (toExactColor(style.get("gradientColor")) ?? "none") !== "none")),
+  },
+  {
+    noun: "link",
+    outcome: "left out, because only shapes can link, and only to web pages",
+    applies: ({ cell, shape }) => Boolean(cell.link) && (shape === undefined || parseLink(cell.link) === undefined),
+  },
+];
+
+/** Other fonts look like Plimsoll's. */
+const distinctFamilies = /courier|mono|console|times|georgia|garamond|comic|architects|hand|^serif/i;
+
+const isPerson = ({ appearance }: Shape): boolean => appearance?.shape === "person";
+
+const isPicture = ({ shape, style }: Cell): boolean => style.has("image") || shape.startsWith("mxgraph.");
+
+const isSymbol = (marker = "none"): boolean => marker !== "none" && marker !== "" && !isArrowhead(marker);
+
+function isSimplified({ shape: name, style }: Cell, { form }: Shape): boolean {
+  if (form === "junction") return name === "curlyBracket";
+  if (form === "note") return !name.startsWith("note");
+  return form === "box" && outlineOf(style) === undefined;
+}
+
+function isTurned({ style }: Cell, { form }: Shape): boolean {
+  if (form === "text") return false;
+  const degrees = rotationOf(style);
+  if (form !== "icon") return isTilted(degrees);
+  const isFlipped = style.get("flipH") === "1" || style.get("flipV") === "1";
+  return isFlipped || isTilted(degrees) || Math.round((degrees + directionOf(style)) / 90) % 4 !== 0;
+}
+
+function isBesideLine(label: Cell): boolean {
+  const { x = 0, y = 0 } = findPoint(label, "offset") ?? {};
+  return Math.abs(pointOf(label.geometry).y) + Math.hypot(x, y) > maxLabelDistance;
+}
+
+/** A name and the text below it can differ, but neither can have several fonts. */
+function hasMixedFonts({ labelLines }: Cell): boolean {
+  const isUniform = (fonts: readonly Font[]): boolean => fonts.every((font) => isSameFont(font, fonts[0]));
+  const [name, ...rest] = labelLines.map(({ fonts }) => fonts);
+  return !isUniform(name ?? []) || !isUniform(rest.flat());
+}

@@ -1,0 +1,137 @@
+import type { Position } from "#src/core/design/document.ts";
+import { type Box, centerOf, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import type { Side } from "#src/core/design/style/style.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { type Line, type LineEnd, toCoordinate } from "../drawing/drawing.ts";
+import { rotate } from "../drawing/geometry.ts";
+import { sideAt, turnBox, turnPoint } from "../drawing/rotation.ts";
+import { isMarker } from "../drawing/split-label.ts";
+import type { Cell } from "./parse-cells.ts";
+import { childrenOf } from "./parse-pages.ts";
+import { findPoint, type Placements, pointOf } from "./place-cells.ts";
+import { fontStyleOf } from "./place-label.ts";
+import { styleOf } from "./read-shape.ts";
+import { type CellStyle, directionOf, isArrowhead, readStyle, rotationOf } from "./style-table.ts";
+
+export interface PlacedCells {
+  readonly byKey: ReadonlyMap<string, Cell>;
+  readonly placements: Placements;
+}
+
+export const isLineLabel = (cell: Cell, byKey: PlacedCells["byKey"]): boolean =>
+  cell.isVertex && byKey.get(cell.parent)?.isEdge === true;
+
+/** @param labels the line's own text and the labels that are attached to it, except empty ones */
+export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells): Line {
+  const { key, line, record, style, geometry } = cell;
+  const [source, target] = [cell.source, cell.target].map((end) => cells.byKey.get(end ?? ""));
+  const origin = cells.placements.get(cell)?.box ?? zeroPoint;
+  // The stored route of a line to a collapsed container leads to its collapsed box.
+  const hasRoute = cells.placements.get(source)?.collapsedIn === cells.placements.get(target)?.collapsedIn;
+  const start = readEnd(cell, "source", cells, hasRoute);
+  const end = readEnd(cell, "target", cells, hasRoute);
+  const points = hasRoute ? childrenOf(childrenOf(geometry, "Array")[0], "mxPoint") : [];
+  const main = record === undefined ? (labels.find(({ label }) => !isMarker(label)) ?? labels[0] ?? cell) : cell;
+  const { fontSize, textColor } = fontStyleOf(main);
+  const placement = {
+    labelAt: clamp((pointOf(main.geometry).x + 1) / 2, 0, 1),
+    ...definedFields({ sourceSide: start.side, targetSide: end.side }),
+  };
+  const isC4 = cell.c4Type !== undefined || source?.c4Type !== undefined;
+  return {
+    key,
+    line,
+    label: (record !== undefined && cell.label) || joinLabels(labels),
+    record,
+    style: isC4 ? undefined : styleOf(cell, placement),
+    appearance: { ...readStyle(style, true), ...placement, ...definedFields({ fontSize, textColor }) },
+    start: { key: start.key, point: start.point, hasArrowhead: isArrowhead(style.get("startArrow") ?? "none") },
+    end: { key: end.key, point: end.point, hasArrowhead: isArrowhead(style.get("endArrow") ?? "classic") },
+    waypoints: points.map((point) => translate(pointOf(point), origin)),
+    isAutoRouted: (style.get("edgeStyle") ?? "none") !== "none",
+    // Every C4 relationship is dashed.
+    isDashed: style.get("dashed") === "1" && !isC4,
+  };
+}
+
+/** A step number goes first. */
+function joinLabels(labels: readonly Cell[]): string {
+  const texts = labels.map(({ label }) => label);
+  return [...texts.filter(isMarker), ...texts.filter((text) => !isMarker(text))].join(" ").slice(0, 1000).trim();
+}
+
+interface ReadEnd extends Omit<LineEnd, "hasArrowhead"> {
+  /** Set if the end is pinned. */
+  readonly side?: Side | undefined;
+}
+
+function readEnd(line: Cell, end: "source" | "target", cells: PlacedCells, canBePinned: boolean): ReadEnd {
+  const bound = cells.byKey.get(line[end] ?? "");
+  const { whole, box } = cells.placements.get(bound) ?? {};
+  const key = whole !== undefined && isLineLabel(whole, cells.byKey) ? whole.parent : whole?.key;
+  if (bound === undefined || box === undefined || whole?.isVertex !== true) {
+    const loose = findPoint(line, `${end}Point`);
+    return { key, point: loose && translate(loose, cells.placements.get(line)?.box ?? zeroPoint) };
+  }
+  const prefix = end === "source" ? "exit" : "entry";
+  const isPinned = canBePinned && line.style.has(`${prefix}X`) && line.style.has(`${prefix}Y`);
+  if (!isPinned) return { key, point: centerOf(box) };
+  const point = anchorOn(box, bound.style, (name) => line.style.get(prefix + name));
+  return { key, point, side: sideAt(point, turnBox(box, rotationOf(bound.style))) };
+}
+
+/**
+ * An anchor is stored as fractions of the shape's size while it faces east. The shape's direction, flips, and rotation
+ * then move it, in that order.
+ */
+function anchorOn(box: Box, shapeStyle: CellStyle, anchor: (name: string) => string | undefined): Position {
+  const direction = shapeStyle.get("anchorPointDirection") === "0" ? 0 : directionOf(shapeStyle);
+  const facingEast = turnBox(box, direction);
+  const stored = {
+    x: facingEast.x + toCoordinate(anchor("X")) * facingEast.width + toCoordinate(anchor("Dx")),
+    y: facingEast.y + toCoordinate(anchor("Y")) * facingEast.height + toCoordinate(anchor("Dy")),
+  };
+  const { x, y } = turnPoint(stored, box, direction);
+  const center = centerOf(box);
+  // An anchor that's projected onto the outline ignores flips.
+  const isFlipped = (axis: string): boolean => anchor("Perimeter") === "0" && shapeStyle.get(`flip${axis}`) === "1";
+  const flipped = { x: isFlipped("H") ? 2 * center.x - x : x, y: isFlipped("V") ? 2 * center.y - y : y };
+  return turnPoint(flipped, box, rotationOf(shapeStyle));
+}
+
+export const isBlockArrow = ({ shape }: Cell): boolean =>
+  /^(?:singleArrow|doubleArrow|mxgraph\.arrows2\.(?:arrow|twoWayArrow))$/.test(shape);
+
+/** Reads a shape that depicts an arrow as a thick line. */
+export function readBlockArrow(cell: Cell, box: Box): Line {
+  const { key, line, label, style, shape } = cell;
+  const center = centerOf(box);
+  const direction = directionOf(style);
+  const isLevel = direction % 180 === 0;
+  const isFlipped = style.get(isLevel ? "flipH" : "flipV") === "1";
+  const degrees = direction + (isFlipped ? 180 : 0) + rotationOf(style);
+  const half = (isLevel ? box.width : box.height) / 2;
+  const endAt = (offset: number, hasArrowhead: boolean): LineEnd => ({
+    key: undefined,
+    point: rotate({ x: center.x + offset, y: center.y }, center, (degrees * Math.PI) / 180),
+    hasArrowhead,
+  });
+  const start = endAt(-half, /double|twoWay/.test(shape));
+  const chosen = { weight: "thick", heads: start.hasArrowhead ? "both" : "end" } as const;
+  const { fontSize, textColor } = fontStyleOf(cell);
+  const { fillColor, strokeColor } = readStyle(style);
+  const color = strokeColor === "none" ? fillColor : strokeColor;
+  return {
+    key,
+    line,
+    label,
+    style: chosen,
+    appearance: { ...chosen, ...definedFields({ fontSize, textColor, strokeColor: color }) },
+    start,
+    end: endAt(half, true),
+    waypoints: [],
+    isAutoRouted: false,
+    isDashed: false,
+  };
+}

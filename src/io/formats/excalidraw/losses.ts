@@ -1,0 +1,57 @@
+import { asList } from "../../import/json-source.ts";
+import { toCoordinate } from "../drawing/drawing.ts";
+import type { Loss } from "../drawing/losses.ts";
+import { isTilted, quarterTurnsOf } from "../drawing/rotation.ts";
+import type { Element } from "./parse-elements.ts";
+import { isArrowhead, isHatched } from "./style-table.ts";
+
+/** Helvetica, Nunito, and Liberation Sans, which look like Plimsoll's font. */
+const plainFonts: readonly unknown[] = [undefined, 2, 6, 9];
+
+const isOutline = ({ type }: Element): boolean => /^(?:rectangle|ellipse|diamond)$/.test(type);
+
+/** Everything visible in Excalidraw that a design can't store, with the most noticeable first. */
+export const losses: readonly Loss<Element>[] = [
+  {
+    noun: "embedded web page",
+    outcome: "drawn as an empty box",
+    applies: ({ type }) => type === "embeddable" || type === "iframe",
+  },
+  {
+    noun: "rotated shape",
+    outcome: "drawn upright",
+    applies: (element) => isOutline(element) && isTilted(element.degrees),
+  },
+  {
+    noun: "image",
+    outcome: "drawn without rotation, flipping, or cropping",
+    applies: ({ type, degrees, fields }) =>
+      type === "image" &&
+      (isTilted(degrees) ||
+        quarterTurnsOf(degrees) !== 0 ||
+        Boolean(fields["crop"]) ||
+        asList(fields["scale"]).includes(-1)),
+  },
+  {
+    noun: "line",
+    outcome: "drawn with plain ends",
+    applies: ({ fields }) => [fields["startArrowhead"], fields["endArrowhead"]].some((end) => end && !isArrowhead(end)),
+  },
+  {
+    noun: "label",
+    outcome: "drawn in Plimsoll's font",
+    applies: (element) => element.text !== "" && !plainFonts.includes((element.label ?? element).fields["fontFamily"]),
+  },
+  {
+    noun: "sketched shape",
+    outcome: "drawn with clean lines and no hatching",
+    applies: (element) =>
+      isOutline(element) && (toCoordinate(element.fields["roughness"]) > 0 || isHatched(element.fields)),
+  },
+  {
+    noun: "link",
+    outcome: "left out, because only shapes can link, and only to web pages",
+    applies: ({ type, link, fields }) =>
+      Boolean(fields["link"]) && (link === undefined || /^(?:arrow|line|freedraw)$/.test(type)),
+  },
+];

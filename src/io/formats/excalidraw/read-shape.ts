@@ -1,0 +1,150 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { type Box, bottomOf, centerOf, expandBox, pointBox, rightOf } from "#src/core/design/geometry/box.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import { asRecord, asString } from "../../import/json-source.ts";
+import { type Shape, type Stroke, toCoordinate } from "../drawing/drawing.ts";
+import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
+import { distanceToBox, rotate } from "../drawing/geometry.ts";
+import { shapeColor } from "../drawing/nearest-color.ts";
+import { toTextAngle, turnBox } from "../drawing/rotation.ts";
+import { textOffsetTo, textPadding } from "../drawing/text-offset.ts";
+import { customDataOf, type Element } from "./parse-elements.ts";
+import { fontSizeOf, readPaint, readStyle, toolDefaults } from "./style-table.ts";
+
+const forms: ReadonlyMap<string, Shape["form"]> = new Map([
+  ["rectangle", "box"],
+  ["ellipse", "box"],
+  ["diamond", "box"],
+  ["embeddable", "box"],
+  ["iframe", "box"],
+  ["frame", "frame"],
+  ["magicframe", "frame"],
+  ["image", "icon"],
+  ["text", "text"],
+]);
+
+/** Excalidraw draws every frame like this, with its name above it. */
+const frameStyle: DrawnStyle = {
+  strokeColor: "#bbbbbb",
+  strokeWidth: 2,
+  fillColor: "none",
+  cornerRadius: 8,
+  dash: "solid",
+  fontSize: 14,
+  // Excalidraw's own gray lacks contrast.
+  textColor: "#6b6b6b",
+  align: "left",
+  verticalAlign: "top",
+  noWrap: true,
+  textOffset: { x: -2, y: -22 },
+};
+
+/** Returns undefined for a line or a freehand stroke. */
+export function readShape(element: Element): Shape | undefined {
+  const { key, line, type, text, fields, image, link, label } = element;
+  const record = customDataOf(element)["plimsoll"];
+  const form = record === undefined ? (isPolygon(element) ? "box" : forms.get(type)) : formOfRecord(type, record);
+  if (form === undefined) return undefined;
+  const isText = form === "text";
+  const box = isText ? expandBox(element.box, textPadding) : element.box;
+  const style = readStyle(fields, label?.fields);
+  const lettering = isText ? element : label;
+  const appearance: DrawnStyle = {
+    ...style,
+    cornerRadius: cornerRadiusOf(element),
+    ...(isPolygon(element) && readPaint(fields)),
+    // A scene that a program generates can have a label without an element.
+    ...(lettering ? readTextStyle(lettering, lettering.box, box) : { align: "center" }),
+    ...(form === "frame" && frameStyle),
+  };
+  const size = { width: box.width, height: box.height };
+  return {
+    key,
+    line,
+    ...(record === undefined
+      ? { label: text.trim(), style: chosenStyle(style, toolDefaults) }
+      : { label: text, record, style: { ...style, size, ...definedFields({ link }) } }),
+    // Plimsoll's font is narrower, so it would wrap a text at other words.
+    text: isText ? asString(fields["text"]).trimEnd() || text : undefined,
+    form,
+    box,
+    fontSize: fontSizeOf((label ?? element).fields),
+    link,
+    image,
+    appearance,
+    artwork: isPolygon(element) ? [readStroke(element)] : undefined,
+    isInvisible: !text && [fields["strokeColor"], fields["backgroundColor"]].every((color) => color === "transparent"),
+    isUnfilled: fields["backgroundColor"] === "transparent",
+  };
+}
+
+/** Returns the style that draws a text element at `letters`, as the text of a box. */
+export function readTextStyle({ fields, degrees }: Element, letters: Box, box: Box): DrawnStyle {
+  const isBound = Boolean(fields["containerId"]);
+  const { align = "left", verticalAlign: stored = "middle" } = readStyle(fields);
+  const verticalAlign = isBound ? stored : "middle";
+  const textAngle = toTextAngle(degrees);
+  const level = turnBox(box, degrees);
+  const center = rotate(centerOf(letters), centerOf(box), (-degrees * Math.PI) / 180);
+  const { width, height } = turnBox(letters, degrees);
+  const levelLetters = { x: center.x - width / 2, y: center.y - height / 2, width, height };
+  // Excalidraw centers bound text when it opens a scene, wherever the file puts it.
+  const isCentered = isBound && align === "center" && verticalAlign === "middle";
+  const textOffset = isCentered ? undefined : textOffsetTo(levelLetters, level, { align, verticalAlign });
+  const isWrapped = isBound && asString(fields["originalText"] ?? fields["text"]) !== asString(fields["text"]);
+  return { align, verticalAlign, ...(!isWrapped && { noWrap: true }), ...definedFields({ textAngle, textOffset }) };
+}
+
+/** A radius is a quarter of the shorter side. The newer, adaptive type limits it. */
+function cornerRadiusOf({ type, box, fields }: Element): number {
+  const isRound = Boolean(fields["roundness"]) || fields["strokeSharpness"] === "round";
+  if (type !== "rectangle" || !isRound) return 0;
+  const { type: roundness, value = 32 } = asRecord(fields["roundness"]);
+  const radius = Math.min(box.width, box.height) / 4;
+  return Math.round(roundness === 3 ? Math.min(radius, Math.abs(toCoordinate(value))) : radius);
+}
+
+function formOfRecord(type: string, record: unknown): Shape["form"] | undefined {
+  if (!forms.has(type)) return undefined;
+  const fields = asRecord(record);
+  return "type" in fields ? "note" : kindDirectory.isContainer(asString(fields["kind"])) ? "frame" : "box";
+}
+
+function isClosed({ points }: Element): boolean {
+  const [first] = points;
+  const last = points.at(-1);
+  return points.length >= 4 && first !== undefined && last !== undefined && distanceToBox(first, pointBox(last)) < 8;
+}
+
+const isPolygon = (element: Element): boolean =>
+  element.type === "line" && isClosed(element) && Math.min(element.box.width, element.box.height) > 20;
+
+const ellipseSteps = 24;
+/** A pen stroke is this much wider than a line of the same setting. */
+const penFactor = 2.5;
+
+/** Returns an element's line, or its outline. */
+export function readStroke(element: Element): Stroke {
+  const { key, type, points, fields } = element;
+  const isPath = Array.isArray(fields["points"]);
+  const { strokeWidth = 2, fillColor = "none", ...paint } = readPaint(fields);
+  return {
+    key,
+    color: shapeColor(undefined, fields["strokeColor"]),
+    points: isPath ? points : outlineOf(element),
+    width: strokeWidth * (type === "freedraw" ? penFactor : 1),
+    appearance: fillColor === "none" || (isPath && !isClosed(element)) ? paint : { ...paint, fillColor },
+  };
+}
+
+function outlineOf({ type, storedBox: box, degrees }: Element): Stroke["points"] {
+  const center = centerOf(box);
+  const steps = type === "ellipse" ? ellipseSteps : 4;
+  const outline = Array.from({ length: steps + 1 }, (_, step) => {
+    const angle = (2 * Math.PI * step) / steps;
+    if (type === "ellipse" || type === "diamond")
+      return { x: center.x + (Math.cos(angle) * box.width) / 2, y: center.y + (Math.sin(angle) * box.height) / 2 };
+    return { x: step === 1 || step === 2 ? rightOf(box) : box.x, y: step === 2 || step === 3 ? bottomOf(box) : box.y };
+  });
+  return outline.map((point) => rotate(point, center, (degrees * Math.PI) / 180));
+}
