@@ -19,6 +19,8 @@ import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
+import { exactStyleOf } from "#src/core/design/style/exact-style.ts";
+import type { ExactBoxStyle, Style } from "#src/core/design/style/style.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 
@@ -46,11 +48,16 @@ export const setContainerType: Command<{ readonly id: string; readonly type: str
   return changeKind(design, { id, kind: type, kinds, ...(isGroup(item) && { keep: [] }) });
 };
 
+function exactLookOf(item: DesignNode | Annotation): ExactBoxStyle & Style<"align"> {
+  return { ...exactStyleOf(item), ...definedFields({ align: item.align, zIndex: item.zIndex }) };
+}
+
 function frameToBoundary(design: Design, frame: Annotation): CommandResult {
   const { id, text, parent, position, colour: highlight, dash, locked } = frame;
   const name = text?.replace(/\s+/g, " ").slice(0, limits.labelLength) || undefined;
   const fields = definedFields({ name, parent, position, highlight, dash, locked });
-  const node: DesignNode = { id, kind: "boundary", size: annotationSize(frame), ...fields };
+  const look = frame.fontSize === undefined ? {} : ({ ...exactLookOf(frame), outline: "rectangle" } as const);
+  const node: DesignNode = { id, kind: "boundary", size: annotationSize(frame), ...fields, ...look };
   const covered = itemsInFrame(design, itemBoxesOf(design, kinds.isContainer), id);
   // A component that's in a zone must stay in it.
   const ids = covered.filter((other) => canvasItem(design, other)?.parent === parent);
@@ -62,7 +69,8 @@ function containerToFrame(design: Design, node: DesignNode): CommandResult {
   const { id, name: text, parent, position, size = emptyContainerSize, dash, locked } = node;
   const removed = removeItems(design, { ids: [id], children: "lift" });
   if (!removed.ok) return removed;
-  const fields = definedFields({ text, parent, position, colour: node.highlight, dash, locked });
+  const look = node.outline && exactLookOf(node);
+  const fields = { ...definedFields({ text, parent, position, colour: node.highlight, dash, locked }), ...look };
   // The frame takes over the ID, so arrows stay attached.
   const annotations = mapRecords(removed.value.annotations, (item) =>
     withField(item, "ends", design.annotations.get(item.id)?.ends),

@@ -1,5 +1,5 @@
 import type { NodeProps } from "@xyflow/react";
-import { memo, type ReactElement, type ReactNode } from "react";
+import { memo, type ReactElement, type ReactNode, Suspense } from "react";
 import { catalog } from "#library/catalog.ts";
 import { hasMetricText } from "#src/analysis/appearance/card-layout.ts";
 import { showsNumbers } from "#src/analysis/appearance/card-numbers.ts";
@@ -21,6 +21,7 @@ import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { useCanvas } from "../canvas-context.ts";
 import { type ScreenSize, textLevelOf } from "../detail-levels.ts";
@@ -40,7 +41,6 @@ import { CardTag } from "./card-tag.tsx";
 import dataStyles from "./data-line.module.css";
 import { IconCard, useIconNameSize } from "./icon-card.tsx";
 import { isPeerOfSelection } from "./is-peer-of-selection.ts";
-import { OutlineCard } from "./outline-card.tsx";
 import peerStyles from "./peer.module.css";
 import { Resizer } from "./resizer.tsx";
 import { RiskIcon } from "./risk-icon.tsx";
@@ -99,7 +99,7 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
         {handles}
       </div>
     );
-  const Body = outlineOf(node) === undefined || isExpanded ? Card : OutlineCard;
+  const Body = outlineOf(node) === undefined || isExpanded ? Card : LazyOutlineCard;
   return (
     <Body
       sources={{
@@ -136,6 +136,29 @@ export const ComponentNode = memo(function ComponentNode(props: NodeProps<Design
     </Body>
   );
 }, arePropsEqual);
+
+const OutlineCard = lazyComponent<CardProps>(
+  async () => (await import("./outline-card.tsx")).OutlineCard,
+  PlainOutline,
+);
+
+function PlainOutline({ sources, width, height, children }: CardProps): ReactElement {
+  return (
+    <div className={styles["shape"]}>
+      <ShapeBody node={sources.node} width={width} height={height} editing={null} textSide={undefined} />
+      {children}
+    </div>
+  );
+}
+
+/** Only imported drawings have outlines, so their status and numbers load on demand. */
+function LazyOutlineCard(props: CardProps): ReactElement {
+  return (
+    <Suspense fallback={<PlainOutline {...props} />}>
+      <OutlineCard {...props} />
+    </Suspense>
+  );
+}
 
 function arePropsEqual(before: NodeProps<DesignFlowNode>, next: NodeProps<DesignFlowNode>): boolean {
   return areRenderPropsEqual(before, next) && before.width === next.width && before.height === next.height;
