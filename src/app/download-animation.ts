@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { blankCard } from "#src/analysis/appearance/card-appearance.ts";
 import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import { layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { palettes } from "#src/analysis/appearance/palette.ts";
@@ -51,7 +52,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
       if (outlineOf(node)) return [id, boxBelowOutline(box)];
       if (node === undefined || iconBoxOf(node) === undefined) return [id, box];
       const options = { level: "whole", isSketch: false, nameSize: iconNameSize } as const;
-      return [id, moveBox(layoutIcon(node, { name: recordName(node) }, options).box, box)];
+      return [id, moveBox(layoutIcon(node, { ...blankCard, name: recordName(node) }, options).box, box)];
     }),
   );
   const { edges } = design;

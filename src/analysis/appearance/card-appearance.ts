@@ -272,3 +272,14 @@ export function withoutHitRate(caption: string): string {
 export function formatCardMetric({ prefix = "", value, label }: CardMetric): string {
   return `${prefix} ${value} ${label}`.trim();
 }
+
+/** A card without text or metrics. An animation draws its own metrics on it. */
+export const blankCard: CardAppearance = {
+  name: "",
+  caption: "",
+  category: "external",
+  machineCount: 1,
+  subtitle: "",
+  state: "ok",
+  ...noMetrics,
+};

@@ -14,6 +14,10 @@ const rowWidth = 172;
 /** The space beside a row, which it takes before it drops a number. */
 const rowMargins = 22;
 export const minRowGap = 6;
+/** The distance from the bottom of a card to its bar, as in the card's CSS. */
+export const barBottoms = { whole: 4, medium: 4, small: 3, least: 1, tiny: 4 } as const;
+/** The distance from the bottom of a card to its numbers, as in the card's CSS. */
+export const rowBottoms = { whole: 10, medium: 10, small: 8, least: 2, tiny: -10 } as const;
 
 /** At the "least" level, the numbers are a little smaller than the name, to fit below its second line. */
 export function numberFontSize(level: NodeDetailLevel): number {

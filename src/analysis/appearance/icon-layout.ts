@@ -21,6 +21,7 @@ import { memoize } from "#src/core/util/memoize.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { CardAppearance } from "./card-appearance.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "./card-layout.ts";
+import { barBottoms, rowBottoms } from "./card-numbers.ts";
 import { toneOf } from "./card-status.ts";
 
 /** The size that keeps a name at 10 px or more, down to each level's lowest zoom. For "tiny", that's 30%. */
@@ -65,6 +66,8 @@ export const largestNameSizeOf = memoize((design: Design, isContainer: IsContain
 /** Boxes are relative to the node's top left corner. */
 export interface IconLayout extends IconLabel {
   readonly icon: Box;
+  /** The part of `box` that shows something. Lines end at it. */
+  readonly visible: Box;
   /** The entities of a store, below the description. */
   readonly data: FittedText;
   /** The machine count, beside the icon. */
@@ -86,7 +89,7 @@ const dataWidthInEms = 12;
 /** Positions the icon and the label of a node in the icon style, for the canvas and for exports. */
 export function layoutIcon(
   node: DesignNode,
-  card: Pick<CardAppearance, "name" | "data" | "count" | "color">,
+  card: CardAppearance,
   { level, isSketch, nameSize }: IconOptions,
 ): IconLayout {
   const { fontSize, headerHeight } = cardScales[level];
@@ -105,7 +108,15 @@ export function layoutIcon(
     footer,
     ...(canHaveFill && { padding: labelPadding }),
   });
-  return { ...label, icon: placeIcon(node), data, count: hasText ? (card.count ?? "") : "" };
+  const blank = isSketch || hasFill(card) ? 0 : blankHeightOf(card, level);
+  const visible = { ...label.box, height: Math.max(0, label.box.height - blank) };
+  return { ...label, icon: placeIcon(node), visible, data, count: hasText ? (card.count ?? "") : "" };
+}
+
+/** Returns the empty space below the bar, or else below the numbers or the text. */
+function blankHeightOf({ bar }: CardAppearance, level: NodeDetailLevel): number {
+  if (bar !== null) return barBottoms[level];
+  return level === "tiny" ? nodeSize.height - cardScales.tiny.headerHeight + labelPadding.y : rowBottoms[level] + 2;
 }
 
 /** Returns true if an icon has a ring and its label has a fill, which show a color or a status. */

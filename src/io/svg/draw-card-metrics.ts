@@ -1,6 +1,6 @@
 import { type CardMetric, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
 import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
-import { minRowGap, type NumberRow, numberFontSize } from "#src/analysis/appearance/card-numbers.ts";
+import { minRowGap, type NumberRow, numberFontSize, rowBottoms } from "#src/analysis/appearance/card-numbers.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Bar } from "#src/analysis/appearance/shard-bars.ts";
 import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
@@ -9,8 +9,6 @@ import { baselineAt, svgRect, svgText } from "./svg-text.ts";
 
 /** Positions in a full card, from its edges. The GIF export draws its metrics at the same positions. */
 export const metricsLayout = { inset: 11, fontSize: 13, baseline: 62, barTop: 68 } as const;
-/** The distance from the bottom of a card to its numbers, as in the card's CSS. */
-const rowBottoms = { whole: 10, medium: 10, small: 8, least: 2, tiny: -10 } as const;
 
 /** Defines the hatch pattern that marks a card that's down, without relying on color. */
 export function definePatterns({ over, canvas }: DiagramPalette): string {

@@ -2,7 +2,7 @@ import { type CardAppearance, cardColors, formatCardMetric } from "#src/analysis
 import { layoutCard } from "#src/analysis/appearance/card-content.ts";
 import { type CardIcon, riskIcons } from "#src/analysis/appearance/card-icons.ts";
 import { cardScales, hasMetricText, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
-import type { NumberRow } from "#src/analysis/appearance/card-numbers.ts";
+import { barBottoms, type NumberRow } from "#src/analysis/appearance/card-numbers.ts";
 import { type CardTone, describeStatus, tagAppearance, toneOf } from "#src/analysis/appearance/card-status.ts";
 import { hasFill, type IconLayout } from "#src/analysis/appearance/icon-layout.ts";
 import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
@@ -10,7 +10,7 @@ import { sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Backdrop } from "#src/core/design/geometry/backdrops.ts";
-import { type Box, bottomOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomOf, centerOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isOutlinedShape, isShape, outlineOf } from "#src/core/design/style/shapes.ts";
@@ -56,6 +56,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   // The label of an icon has the fill and the metrics of a card.
   const face = icon ? moveBox(icon.box, box) : box;
   const corner = icon ? moveBox(icon.icon, box) : box;
+  const numbersBox = icon ? { ...face, x: centerOf(face).x, width: 0 } : face;
   const hasFace = !icon || (hasFill(card) && face.height > 0);
   const drawContent = (): readonly string[] => [
     hasSheets ? drawSheets(box, card, palette) : "",
@@ -63,7 +64,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
     icon
       ? drawIconCard(box, drawn, icon, { level, ring: ringOf(card, paint, journeyRole, palette), palette, inks })
       : drawHeader(box, drawn, { ...options, isSketch }, inks),
-    isSketch ? "" : drawBody(face, drawn, level, inks) + drawNumbers(face, options.rows, level, paint, inks),
+    isSketch ? "" : drawBody(face, drawn, level, inks) + drawNumbers(numbersBox, options.rows, level, paint, inks),
   ];
   const placed = { ...drawn, box, level, rows: options.rows };
   return [
@@ -124,9 +125,6 @@ function ringOf(
   if (ring === null && role === "on-path") return palette.brand;
   return ring ?? (hasFill(card) ? cardColors(card, palette).accent : null);
 }
-
-/** The distance from the bottom of a card to its bar, as in the card's CSS. */
-const barBottoms = { whole: 4, medium: 4, small: 3, least: 1, tiny: 4 } as const;
 
 function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, palette: DiagramPalette): string {
   const x = box.x + metricsLayout.inset;

@@ -372,7 +372,7 @@ function cardDecorations({ card, node, group, box, level, icon, step }: PlacedCa
   return {
     sheets: hasSheets ? sheetCount(card.machineCount) : 0,
     hasStep: step !== undefined,
-    label: icon?.box,
+    label: icon?.visible,
     tag: tag === null ? undefined : tagShapeOf(tag, level, node.parent !== undefined && !outlineOf(node), drop),
     ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
   };

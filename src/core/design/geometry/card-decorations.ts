@@ -73,7 +73,9 @@ export function endBeforeCard(
 ): readonly Position[] {
   const tip = tipOf(points);
   if (tip === null || card === undefined) return points;
-  const contact = { x: tip.x - arrowRadius, y: tip.y - 1, width: 2 * arrowRadius, height: 2 };
+  // An icon starts a little below the top of its box, where a tag ends.
+  const reach = decorations.label === undefined ? 1 : 5;
+  const contact = { x: tip.x - arrowRadius, y: tip.y - reach, width: 2 * arrowRadius, height: reach + 1 };
   const radians = (tip.degrees * Math.PI) / 180;
   const [dx, dy] = [Math.cos(radians), Math.sin(radians)];
   const depths = decorationBoxes(card, { ...decorations, label: undefined })

@@ -14,7 +14,7 @@ interface DirectLine {
 }
 
 /** Distance between straight lines that join the same boxes. */
-const spacing = 20;
+const maxSpacing = 20;
 /** A curve's first and last segments are at least this long, so that an arrowhead lines up with them. */
 const headRoom = 14;
 const sampleCount = 32;
@@ -54,15 +54,22 @@ function anchorOf(box: Box, other: Position, shape: Shape = "rectangle"): Positi
   return { x: slide("x", box.width), y: slide("y", box.height) };
 }
 
-/**
- * Routes a straight or curved line between two outlines, ignoring obstacles.
- * @param lane Sets apart the lines that join the same boxes. It's 0 for a single line, and positive to the right.
- */
-export function directLine(sided: SidedEdge, lane: number): DirectLine {
+/** Sets apart the lines that join the same boxes. */
+export interface Lanes {
+  /** It's 0 for a single line, and positive to the right. */
+  readonly lane: number;
+  readonly laneCount: number;
+}
+
+/** Routes a straight or curved line between two outlines, ignoring obstacles. */
+export function directLine(sided: SidedEdge, { lane, laneCount }: Lanes): DirectLine {
   const { edge } = sided;
   const source = visibleBoxOf(sided, "source");
   const target = visibleBoxOf(sided, "target");
   const { sourceSide, targetSide, shapes } = edge;
+  // The outermost lines must still meet both outlines, even those of diamonds. A piece of a border is flat.
+  const lengths = [source.width, source.height, target.width, target.height].filter((length) => length > 0);
+  const spacing = Math.min(maxSpacing, (0.7 * Math.min(...lengths)) / Math.max(1, laneCount - 1));
   const far = anchorOf(target, centerOf(source), shapes?.target);
   const near = anchorOf(source, far, shapes?.source);
   const right = rightOf([near, far]);

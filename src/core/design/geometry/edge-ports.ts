@@ -108,9 +108,10 @@ function resolveEnds(boxes: BoxesById, edge: EdgeEnds): Pick<SidedEdge, "edge" |
   const [source, target] = [boxes.get(edge.source), boxes.get(edge.target)];
   if (source === undefined || target === undefined) return null;
   if (source === target) return { edge, source, target };
-  const sourceBorder = nearestBorder(source, target, edge.sourceSide);
-  const targetBorder = nearestBorder(target, source, edge.targetSide);
-  if (sourceBorder === null && targetBorder === null) return { edge, source, target };
+  const ends = { edge, source, target };
+  const sourceBorder = nearestBorder(source, visibleBoxOf(ends, "target"), edge.sourceSide);
+  const targetBorder = nearestBorder(target, visibleBoxOf(ends, "source"), edge.targetSide);
+  if (sourceBorder === null && targetBorder === null) return ends;
   const { sourceSide: _source, targetSide: _target, ...unpinned } = edge;
   return { edge: unpinned, source: sourceBorder ?? source, target: targetBorder ?? target };
 }
@@ -215,7 +216,7 @@ export function offsetOf(sided: SidedEdge, side = sided.from): number {
 }
 
 /** Returns the box that an edge visibly ends at. */
-export function visibleBoxOf(sided: SidedEdge, end: EdgeEnd): Box {
+export function visibleBoxOf(sided: Pick<SidedEdge, "edge" | EdgeEnd>, end: EdgeEnd): Box {
   const icon = sided.edge.icons?.[end];
   return icon === undefined ? sided[end] : moveBox(icon, sided[end]);
 }

@@ -13,7 +13,7 @@ import {
   segmentsAlong,
   zeroPoint,
 } from "./box.ts";
-import { directLine, outlinePoint } from "./direct-line.ts";
+import { directLine, type Lanes, outlinePoint } from "./direct-line.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import {
   assignSides,
@@ -116,11 +116,11 @@ function isElbow({ edge: { line = "elbow", source, target } }: SidedEdge): boole
 }
 
 /** Numbers the straight and curved edges between two boxes outward from 0. Each direction keeps to its left. */
-function laneOf(edge: EdgeEnds, bySource: ReadonlyMap<string, readonly EdgeEnds[]>): number {
+function laneOf(edge: EdgeEnds, bySource: ReadonlyMap<string, readonly EdgeEnds[]>): Lanes {
   const between = (from: string, to: string): readonly EdgeEnds[] =>
     bySource.get(from)?.filter(({ target }) => target === to) ?? [];
   const twins = [...between(edge.source, edge.target), ...between(edge.target, edge.source)];
-  return twins.indexOf(edge) - (twins.length - 1) / 2;
+  return { lane: twins.indexOf(edge) - (twins.length - 1) / 2, laneCount: twins.length };
 }
 
 /** Extends an elbow line from the side of its box to the shape or icon inside. */

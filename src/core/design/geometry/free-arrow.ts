@@ -13,7 +13,7 @@ import { textWidth } from "./text-width.ts";
 import { wrapText } from "./wrap-text.ts";
 
 /** Gap between an arrow tip and its target, in canvas units. */
-const tipGap = 4;
+const tipGap = 2;
 const maxLabelWidth = 220;
 
 /**

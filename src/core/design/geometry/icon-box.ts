@@ -1,7 +1,8 @@
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { lastInteger } from "#src/core/util/numbers.ts";
 import type { DesignNode, Position } from "../document.ts";
 import { nodeSize } from "../node-sizes.ts";
-import { type Box, bottomOf, centerOf, containsPoint, expandBox, rightOf, type Size } from "./box.ts";
+import { type Box, bottomOf, centerOf, containsPoint, expandBox, midpointOf, rightOf, type Size } from "./box.ts";
 import { outlinePoint } from "./direct-line.ts";
 import { directionOf, type Polyline } from "./polyline.ts";
 import type { FittedText } from "./shrink-to-fit.ts";
@@ -18,7 +19,7 @@ const nameGap = 4;
 /** Below its icon, a box has space for up to this much text. */
 const maxNameHeight = 50;
 /** A name wraps at this width, but never inside a word. */
-const nameWidth = { ems: 8, max: 250 } as const;
+const nameWidth = { ems: 8, max: 208 } as const;
 /** A stated font size comes with the author's line breaks, so only a whole paragraph wraps. */
 const statedWidthInEms = 30;
 
@@ -44,7 +45,7 @@ export function placeIcon({ size = nodeSize, nameSide, image, description }: Des
   const rest = available - descriptionHeightAt(description, width);
   const fitted = Math.min(width - 2 * nameGap, Math.max(available / 4, 0.58 * rest, rest - maxNameHeight));
   const side = nameSide === undefined ? Math.round(fitted) : height;
-  return { x: (width - side) / 2, y: 0, width: side, height: side };
+  return { x: (width - side) / 2, y: nameSide === undefined ? nameGap : 0, width: side, height: side };
 }
 
 export interface IconLabel {
@@ -108,9 +109,14 @@ function wrapName(name: string, statedSize: number | undefined, usualSize: numbe
   const width = statedSize ? statedWidthInEms * fontSize : Math.min(nameWidth.ems * fontSize, nameWidth.max);
   const font = { size: fontSize, weight: 600 } as const;
   const wrap = (paragraph: string): readonly string[] => {
-    const words = wrapParagraph(paragraph, font, () => width, breakPolicies.atBlanks);
+    const wrapAt = (limit: number): readonly string[] =>
+      wrapParagraph(paragraph, font, () => limit, breakPolicies.atBlanks);
+    const words = wrapAt(width);
     const isTooWide = words.some((line) => textWidth(line, fontSize, 600) > 1.5 * width);
-    return isTooWide ? wrapParagraph(paragraph, font, () => 1.5 * width) : words;
+    if (isTooWide) return wrapParagraph(paragraph, font, () => 1.5 * width);
+    if (words.length === 1) return words;
+    // The narrowest width with as many lines balances them, as in "Amazon" above "Route 53".
+    return wrapAt(lastInteger(0, Math.ceil(width), (limit) => wrapAt(limit).length > words.length) + 1);
   };
   const lines = name === "" ? [] : name.split("\n").flatMap(wrap);
   return { lines, fontSize, lineHeight: Math.round(fontSize * (fontSize < 24 ? 1.2 : 1.1)) };
@@ -130,5 +136,8 @@ export function endAtLabel(points: Polyline, label: Box): Polyline {
   const outside = points[outsideIndex];
   const inside = points[outsideIndex + 1];
   if (label.height === 0 || outside === undefined || inside === undefined) return points;
-  return [...points.slice(0, outsideIndex + 1), outlinePoint(area, inside, directionOf(inside, outside))];
+  const exit = outlinePoint(area, inside, directionOf(inside, outside));
+  // A line that only grazes the label passes between the icon and the text.
+  const middle = midpointOf(exit, points.at(-1) ?? exit);
+  return containsPoint(expandBox(label, -nameGap / 2), middle) ? [...points.slice(0, outsideIndex + 1), exit] : points;
 }

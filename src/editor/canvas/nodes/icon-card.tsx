@@ -42,13 +42,13 @@ const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top
 export function IconCard(props: IconCardProps): ReactElement {
   const { node, layout, hasFill, isMarked, editing, metrics, children } = props;
   const { icon, box, text, align, count } = layout;
-  const { x, y, width, height } = box;
+  const { x, y, width, height } = layout.visible;
   const session = useSessionCommands();
   useLayoutEffect(
     () => registerLabel(session, node.id, { x, y, width, height }),
     [session, node.id, x, y, width, height],
   );
-  const textStyle: CSSProperties = { ...styleOf({ ...text, x: text.x - x, y: text.y - y }), textAlign: align };
+  const textStyle: CSSProperties = { ...styleOf({ ...text, x: text.x - box.x, y: text.y - box.y }), textAlign: align };
   const iconStyle = { ...styleOf(icon), "--label-height": `${Math.max(0, bottomOf(box) - bottomOf(icon))}px` };
   return (
     <>

@@ -1,4 +1,4 @@
-import { type CardAppearance, formatCardMetric, noMetrics } from "#src/analysis/appearance/card-appearance.ts";
+import { blankCard, formatCardMetric } from "#src/analysis/appearance/card-appearance.ts";
 import { liveAppearance } from "#src/analysis/appearance/live-appearance.ts";
 import { type LiveNode, liveStateAt, pointAt } from "#src/analysis/metrics/simulation/live-state.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulation/request-animator.ts";
@@ -12,16 +12,6 @@ import type { AnimationRequest } from "./animation-messages.ts";
 
 export const captionHeight = 36;
 const inset = 12;
-/** The background has each card's header, so frames need only its metrics. */
-const blankCard: CardAppearance = {
-  name: "",
-  caption: "",
-  category: "external",
-  machineCount: 1,
-  subtitle: "",
-  state: "ok",
-  ...noMetrics,
-};
 
 /**
  * Returns a function that draws one animation frame: the diagram, utilization bars, request dots, and a metrics
