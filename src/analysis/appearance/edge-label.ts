@@ -10,6 +10,7 @@ import {
 } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
+import { shownName } from "#src/core/design/names.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { edgeStepNumbers } from "./drawn-steps.ts";
@@ -51,12 +52,13 @@ export function edgeLabel(
 ): EdgeLabel | null {
   const { merged, isSketch, rate, minScale, minStepScale = minScale } = options;
   const label = merged ? mergedEdgeLabel(merged, isSketch) : edgeTextOf(design, edge, report, options).label;
-  const text = joinNonEmpty([rate, label], ", ");
+  const name = shownName(edge);
+  const text = joinNonEmpty([rate, label === edge.name ? name : label], ", ");
   const step = stepOfEdges(design, merged ?? [edge]);
   if (text + step === "") return null;
   // A stated size applies to the author's text, and not to what the analysis adds.
   const { fontSize, ...unsized } = edge;
-  const isExact = fontSize !== undefined && text === edge.name;
+  const isExact = fontSize !== undefined && text === name;
   return {
     ...(isExact && { isExact }),
     text,

@@ -29,6 +29,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
     fields: {
       ...styleScopes,
       description: "drawing",
+      drawnName: "drawing",
       link: "drawing",
       position: "drawing",
       size: "drawing",
@@ -57,6 +58,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       route: "drawing",
       steps: "drawing",
       groupEnds: "drawing",
+      drawnName: "drawing",
       from: "drawing",
       imported: "drawing",
       name: "text",

@@ -11,6 +11,11 @@ export function recordName({ id, name }: { readonly id: string; readonly name?: 
   return name ?? id;
 }
 
+/** Returns a name as the diagram shows it. */
+export function shownName({ name, drawnName }: Pick<DesignNode, "name" | "drawnName">): string | undefined {
+  return drawnName !== undefined && drawnName.name === name ? drawnName.text : name;
+}
+
 /** Returns a node's name, or its ID if it has no name. */
 export function nodeName({ nodes }: Pick<Design, "nodes">, id: string): string {
   const zone = nodes.has(id) ? null : parseZoneId(id);

@@ -5,10 +5,11 @@ import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { trafficCoverage } from "#src/analysis/compile/results/traffic-coverage.ts";
 import { maxSuggestionNodes, suggestConnections } from "#src/analysis/inference/suggest-connections.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { withSwappedEnds } from "#src/core/design/geometry/course.ts";
 import { nodeName, nodeNames, recordName } from "#src/core/design/names.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, mapValues } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
@@ -30,7 +31,13 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
     if (!rows.toggle(isOn ? "guessed" : "skipped", row, isOn)) continue;
     for (const suggestion of suggestions) connected = valueOrNull(applySuggestion(connected, suggestion)) ?? connected;
   }
-  return connected;
+  return { ...connected, edges: mapValues(connected.edges, (edge) => withDrawnArrow(edge, design.edges.get(edge.id))) };
+}
+
+/** A guess can reverse the calls, but not the arrow that a drawing shows. */
+function withDrawnArrow(edge: DesignEdge, { course, source, labelAt }: Partial<DesignEdge> = {}): DesignEdge {
+  if (course === undefined || source === edge.source) return edge;
+  return { ...edge, course: withSwappedEnds(course), ...definedFields({ labelAt }) };
 }
 
 /**

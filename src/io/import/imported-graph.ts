@@ -4,7 +4,7 @@ import { limits } from "#src/core/design/limits.ts";
 import type { Shape, Style } from "#src/core/design/style/style.ts";
 import type { Amounts } from "../text-syntax/parsed-text.ts";
 import type { Access, EvidenceKind } from "./evidence.ts";
-import type { Decoration, DrawnAppearance, DrawnPath } from "./original/drawn-items.ts";
+import type { Decoration, DrawnAppearance } from "./original/drawn-items.ts";
 import type { TypeClues } from "./weigh-clues.ts";
 
 /** A range of lines in a source file. Lines start at 1. */
@@ -167,8 +167,8 @@ export interface ImportedConnection extends ImportedItem {
   readonly settings?: Settings;
   /** Set if it carries a sequence diagram's messages: their count and order, for journeys that have no route. */
   readonly totals?: Settings;
-  /** Set if one drawn line leads straight from the source to the target. */
-  readonly path?: DrawnPath;
+  /** The key of the drawn line that shows it. */
+  readonly lineKey?: string;
   /** The step number that a drawing shows on it. */
   readonly step?: Step;
 }

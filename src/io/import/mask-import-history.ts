@@ -1,4 +1,4 @@
-import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import { mapRecords, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { filterKeys } from "#src/core/util/collections.ts";
@@ -26,8 +26,8 @@ export function maskImportHistory(design: Design): Design {
   const keys = new Set([...design.nodes.values()].map((node) => parseOrigin(node)?.key));
   return {
     ...design,
-    nodes: mapRecords(design.nodes, (node) => maskRecord(node, keys)),
-    edges: mapRecords(design.edges, (edge) => maskRecord(edge, keys)),
+    nodes: mapRecords(design.nodes, (node) => maskRecord(withoutOldName(node), keys)),
+    edges: mapRecords(design.edges, (edge) => maskRecord(withoutOldName(edge), keys)),
     journeys: mapRecords(design.journeys, (journey) => withoutDeletedCallers(design, journey)),
   };
 }
@@ -36,6 +36,11 @@ export function maskImportHistory(design: Design): Design {
 export function unmaskFacts(facts: Settings, declared: Settings): Settings {
   const known = Object.entries(declared).filter(([key, value]) => facts[key] === maskOf(value));
   return { ...facts, ...Object.fromEntries(known) };
+}
+
+function withoutOldName<Item extends DesignNode | DesignEdge>(item: Item): Item {
+  const { drawnName, name } = item;
+  return drawnName === undefined || drawnName.name === name ? item : (omit(item, "drawnName") as Item);
 }
 
 function maskRecord<Item extends DesignNode | DesignEdge>(item: Item, keys: ReadonlySet<unknown>): Item {

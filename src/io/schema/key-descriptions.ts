@@ -1,7 +1,7 @@
 import { traitTexts } from "#src/analysis/inference/traits/trait-texts.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
-import { describeBox, describeLine } from "./style-descriptions.ts";
+import { describeBox, describeDrawnName, describeLine } from "./style-descriptions.ts";
 
 /** Descriptions of the keys under `requirements` in a design file. The type requires one for every key. */
 const requirementDescriptions: Readonly<Record<keyof Requirements, string>> = {
@@ -216,6 +216,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.description": "A few lines that the card shows below its name.",
   "nodes.outline": "Draws a component or group as this plain shape, instead of as a card. It keeps its type.",
   ...describeBox("nodes"),
+  ...describeDrawnName("nodes"),
   "nodes.dash": "Dash pattern of a shape's or group's border.",
   "nodes.reason": "Purpose of the component, shown in reports.",
   "nodes.settings": "Settings that override the defaults of the component type.",
@@ -266,6 +267,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "Pinned segments of the connection, from source to target, each as an x or y offset from the source's center in canvas units. Default: routed automatically.",
   "edges.color": "Color of the line. Like every style, it doesn't affect metrics. Default: neutral.",
   ...describeLine("edges"),
+  ...describeDrawnName("edges"),
   "edges.from": from,
   "edges.unconfirmed":
     "An import guessed that traffic enters here, that this call exists, or how often the calls behind it are made.",
@@ -369,7 +371,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "views.excluded": "IDs of the components to hide, even if a group or the journey has them.",
   "views.nodes":
     "The view's own layout: each node's id, parent, position, size, and collapsed. A component gets an automatic position if it has no entry, or if the entry has another parent.",
-  "views.edges": "The view's own routing: each connection's id, route, sourceSide, targetSide, bend, and labelAt.",
+  "views.edges":
+    "The view's own routing: each connection's id, route, sourceSide, targetSide, bend, labelAt, and course.",
   "views.annotations": "The view's own annotations, with the same keys as the design's.",
 
   images: "Embedded image files that image annotations and icons display.",

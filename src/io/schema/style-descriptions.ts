@@ -31,6 +31,17 @@ const lineKeys = {
   targetSide: "Side that the end of the line is pinned to. Default: automatic.",
   labelAt: "Position of the label, from 0 at the start of the line to 1 at its end. Default: automatic.",
   bend: "Offset of a curve's middle in canvas units, to the right of its direction. Default: automatic.",
+  course: "Exact line from an imported drawing. It applies until one end moves without the other.",
+  "course.points": "Flat list of x, y pairs from the tail to the arrowhead, relative to the center of the source.",
+  "course.span": "Offset from the center of the source to the center of the target, for which the course applies.",
+  "course.span.x": "Distance to the right.",
+  "course.span.y": "Distance down.",
+};
+
+const drawnNameKeys = {
+  drawnName: "The name as an imported drawing wrote it, such as with line breaks. It applies until the name changes.",
+  "drawnName.name": "The name that the text stands for.",
+  "drawnName.text": "The text that the diagram shows instead of the name.",
 };
 
 type Descriptions = Record<string, string>;
@@ -40,5 +51,7 @@ function describeKeys(table: string, keys: Descriptions): Descriptions {
 }
 
 export const describeBox = (table: string): Descriptions => describeKeys(table, boxKeys);
+
+export const describeDrawnName = (table: string): Descriptions => describeKeys(table, drawnNameKeys);
 
 export const describeLine = (table: string): Descriptions => describeKeys(table, lineKeys);

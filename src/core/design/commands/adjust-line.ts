@@ -18,7 +18,9 @@ interface AdjustLineArgs {
 
 /** Changes the route or label position of a connection or an arrow. */
 export const adjustLine: Command<AdjustLineArgs> = (design, { id, changes, kinds }) => {
-  const change = <Line extends object>(line: Line): Line => definedFields({ ...line, ...changes }) as Line;
+  const keepsCourse = Object.keys(changes).every((key) => key === "labelAt");
+  const all = keepsCourse ? changes : { course: undefined, ...changes };
+  const change = <Line extends object>(line: Line): Line => definedFields({ ...line, ...all }) as Line;
   return design.edges.has(id)
     ? updateRecord(design, "edges", id, change)
     : updateRecord(design, "annotations", id, change, annotationCheck(design, kinds));

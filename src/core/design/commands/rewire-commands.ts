@@ -48,7 +48,7 @@ export const reconnectEdge = edgeCommand<ReconnectEdgeArgs>((design, edge, { sou
 
 /** Keeps the line's style, and the side of an end that stays. The rest of its geometry was for the old ends. */
 function withEnds(edge: DesignEdge, source: string, target: string): DesignEdge {
-  const { route: _route, bend: _bend, labelAt: _labelAt, sourceSide, targetSide, ...rest } = edge;
+  const { route: _route, bend: _bend, labelAt: _labelAt, course: _course, sourceSide, targetSide, ...rest } = edge;
   const sides = definedFields({
     sourceSide: source === edge.source ? sourceSide : undefined,
     targetSide: target === edge.target ? targetSide : undefined,

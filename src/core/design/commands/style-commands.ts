@@ -41,7 +41,8 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
       if (key in style && value !== styleValueOf(item, key))
         styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
     }
-    return styled;
+    const isReshaped = styleValueOf(styled, "line") !== styleValueOf(item, "line");
+    return isReshaped ? withField(styled, "course" as keyof Item, undefined as Item[keyof Item]) : styled;
   }
 
   return succeed({

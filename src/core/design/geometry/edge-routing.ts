@@ -13,6 +13,7 @@ import {
   segmentsAlong,
   zeroPoint,
 } from "./box.ts";
+import { pointsOfCourse } from "./course.ts";
 import { directLine, type Lanes, outlinePoint } from "./direct-line.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import {
@@ -33,6 +34,7 @@ import { findBranches, findTrunks, fromSharedEnd } from "./edge-trunks.ts";
 import type { DraftRoute } from "./movable-segments.ts";
 import { groupsBetween, type Obstacles, obstaclesOf } from "./obstacles.ts";
 import { lanesOf, routeThroughLanes } from "./pinned-route.ts";
+import { pointAt } from "./polyline.ts";
 import { removeCollinearPoints, routeAround, routeBetween, trunkDistance } from "./route-search.ts";
 import { routeBypass, withBypasses } from "./side-bypass.ts";
 
@@ -76,7 +78,11 @@ export function routeEdges(
 ): ReadonlyMap<string, EdgeRoute> {
   const obstacles = isPreview ? obstaclesOf([]) : obstaclesOf([...boxes.values()], groups);
   const all = assignSides(endBoxesOf(boxes, groups), edges);
-  const elbows = withBypasses(all.filter(isElbow), obstacles);
+  const drawn = drawnRoutes(edges, endBoxesOf(boxes, groups));
+  const elbows = withBypasses(
+    all.filter((sided) => isElbow(sided) && !drawn.has(sided.edge.id)),
+    obstacles,
+  );
   const trunks = findTrunks(elbows);
   // A level line takes the middle of its sides, so elbow lines must attach beside it.
   const level = all.filter((sided) => !isElbow(sided) && offsetOf(sided) === 0);
@@ -102,7 +108,22 @@ export function routeEdges(
     const branch = branches.get(id) ?? draft.points;
     return { points: draft.points, style, sharedEnd: draft.trunk?.end, branch, label: longestSegmentMidpoint(branch) };
   };
-  return new Map(all.map((sided) => [sided.edge.id, routeOf(sided)]));
+  return new Map(all.map((sided) => [sided.edge.id, drawn.get(sided.edge.id) ?? routeOf(sided)]));
+}
+
+/** Returns the routes of the edges that still have the course of an imported drawing. */
+function drawnRoutes(edges: readonly EdgeEnds[], boxes: BoxesById): ReadonlyMap<string, EdgeRoute> {
+  const routes = new Map<string, EdgeRoute>();
+  for (const { id, source, target, course, line = "elbow", style = "solid" } of edges) {
+    const from = course && boxes.get(source);
+    const to = boxes.get(target);
+    const points = course && from && to && pointsOfCourse(course, from, to);
+    if (!points) continue;
+    const chord: LineSegment = [points[0] ?? zeroPoint, points.at(-1) ?? zeroPoint];
+    const label = pointAt(points, 0.5);
+    routes.set(id, { points, style, sharedEnd: undefined, branch: points, label, ...(line !== "elbow" && { chord }) });
+  }
+  return routes;
 }
 
 /** Routes one line by itself, such as an arrow. An end that isn't attached is an empty box. */

@@ -1,5 +1,6 @@
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Annotation, DesignNode } from "../document.ts";
+import { shownName } from "../names.ts";
 import type { ExactBoxStyle, NameSide, Side, Style } from "../style/style.ts";
 import { type Box, zeroPoint } from "./box.ts";
 import { safetyFactor, textWidth } from "./text-width.ts";
@@ -85,7 +86,8 @@ function layOut(style: TextStyle, name: string | undefined, description: string 
 
 /** Lays out the name and description of a shape. Returns undefined if it has no stated font size. */
 export function exactTextOfShape(node: DesignNode, box: Box): ExactText | undefined {
-  const { fontSize, name, description } = node;
+  const { fontSize, description } = node;
+  const name = shownName(node);
   if (fontSize === undefined) return undefined;
   return layOut({ align: "center", verticalAlign: "middle", ...node, fontSize }, name || undefined, description, box);
 }

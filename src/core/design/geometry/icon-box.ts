@@ -1,6 +1,7 @@
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { DesignNode, Position } from "../document.ts";
+import { shownName } from "../names.ts";
 import { nodeSize } from "../node-sizes.ts";
 import { type Box, bottomOf, centerOf, containsPoint, expandBox, midpointOf, rightOf, type Size } from "./box.ts";
 import { outlinePoint } from "./direct-line.ts";
@@ -44,8 +45,9 @@ export function placeIcon({ size = nodeSize, nameSide, image, description }: Des
   const available = height - 2 * nameGap;
   const rest = available - descriptionHeightAt(description, width);
   const fitted = Math.min(width - 2 * nameGap, Math.max(available / 4, 0.58 * rest, rest - maxNameHeight));
-  const side = nameSide === undefined ? Math.round(fitted) : height;
-  return { x: (width - side) / 2, y: nameSide === undefined ? nameGap : 0, width: side, height: side };
+  const side = nameSide === undefined ? Math.round(fitted) : Math.min(width, height);
+  const y = nameSide === undefined ? nameGap : (height - side) / 2;
+  return { x: (width - side) / 2, y, width: side, height: side };
 }
 
 export interface IconLabel {
@@ -77,7 +79,7 @@ export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): Ic
   const { nameSide = "bottom", fontSize } = node;
   const isHidden = nameSide === "none";
   const isBold = fontSize === undefined || node.bold === true;
-  const name = wrapName(isHidden ? "" : options.name, fontSize, nameSize);
+  const name = wrapName(isHidden ? "" : (shownName(node) ?? options.name), fontSize, nameSize);
   const description = layoutDescription(node, isHidden ? undefined : node.description);
   const blocks = [name, description];
   const widthOf = (block: FittedText): number =>
@@ -88,7 +90,8 @@ export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): Ic
   const width = contentWidth + 2 * padding.x + (isBeside ? nameGap : 0);
   const contentHeight = textHeight + footer.height;
   const height = contentHeight === 0 ? 0 : contentHeight + padding.y + (isBeside ? 0 : nameGap);
-  const box = { ...placeLabel(placeIcon(node), { width, height }, nameSide), width, height };
+  const icon = node.nameSide === undefined ? placeIcon(node) : { x: 0, y: 0, ...(node.size ?? nodeSize) };
+  const box = { ...placeLabel(icon, { width, height }, nameSide), width, height };
   const x = box.x + padding.x + (nameSide === "right" ? nameGap : 0);
   const y = box.y + (isBeside || nameSide === "top" ? 0 : nameGap);
   const text = { x, y, width: contentWidth, height: textHeight };

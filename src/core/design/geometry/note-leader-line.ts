@@ -1,7 +1,13 @@
+import type { Annotation } from "../document.ts";
 import type { Box, LineSegment } from "./box.ts";
 
 /** Preferred distance from a corner to the leader line. */
 const inset = 22;
+
+/** A piece of an imported drawing, such as a caption, is pinned only so that it moves with its component. */
+export function hasLeaderLine(annotation: Annotation): annotation is Annotation & { readonly pinnedTo: string } {
+  return annotation.pinnedTo !== undefined && annotation.zIndex === undefined;
+}
 
 /** Returns the leader line between the borders of a pinned note and its node, or null if they overlap. */
 export function noteLeaderLine(note: Box, node: Box): LineSegment | null {

@@ -12,7 +12,7 @@ import type { Box, LineSegment } from "./box.ts";
 import { type BoxesById, zeroPoint } from "./box.ts";
 import { collapsedViewOf } from "./collapsed-view.ts";
 import { arrowBoxes, arrowRoute } from "./free-arrow.ts";
-import { noteLeaderLine } from "./note-leader-line.ts";
+import { hasLeaderLine, noteLeaderLine } from "./note-leader-line.ts";
 import { shownSize } from "./shown-size.ts";
 
 /** The geometry of a diagram, in absolute canvas units. Items that a collapsed group hides have no box. */
@@ -82,7 +82,7 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
       const image = annotation.type === "image" ? placed.images.get(annotation.image ?? "") : undefined;
       const box = annotationBox(annotation, at);
       boxedAnnotations.set(annotation.id, { annotation, box, ...definedFields({ image }) });
-      const depth = (origins.get(annotation.parent) ?? canvasOrigin).depth + 1;
+      const depth = (origins.get(annotation.parent ?? annotation.pinnedTo) ?? canvasOrigin).depth + 1;
       if (stacksLikeShape(annotation)) shapes.push({ id: annotation.id, box, depth });
     }
   }
@@ -91,7 +91,7 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
   const annotations = [...placed.annotations.values()].flatMap((annotation): readonly SceneAnnotation[] => {
     if (annotation.type !== "arrow") {
       const boxed = boxedAnnotations.get(annotation.id);
-      const pinnedNodeBox = allNodeBoxes.get(annotation.pinnedTo ?? "");
+      const pinnedNodeBox = hasLeaderLine(annotation) ? allNodeBoxes.get(annotation.pinnedTo) : undefined;
       const leaderLine =
         boxed === undefined || pinnedNodeBox === undefined ? null : noteLeaderLine(boxed.box, pinnedNodeBox);
       return boxed === undefined ? [] : [leaderLine === null ? boxed : { ...boxed, line: leaderLine }];

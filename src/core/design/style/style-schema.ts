@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { limits } from "../limits.ts";
-import { choice, coordinate, flag, integerIn, numberIn, ratio, recordOf } from "../schema-builders.ts";
+import { choice, coordinate, flag, integerIn, listOf, numberIn, ratio, recordOf } from "../schema-builders.ts";
 import { sides, styleValues, verticalAligns } from "./style.ts";
 
 export const colorField = v.exactOptional(choice(styleValues.color));
@@ -41,5 +41,11 @@ export const lineStyleFields = {
   targetSide: side,
   labelAt: v.exactOptional(ratio),
   bend: v.exactOptional(coordinate),
+  course: v.exactOptional(
+    recordOf({
+      points: v.pipe(listOf(coordinate, limits.pointNumbers), v.minLength(4, "at least two points")),
+      span: recordOf({ x: coordinate, y: coordinate }),
+    }),
+  ),
   ...exactFields,
 };

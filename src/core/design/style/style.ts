@@ -88,6 +88,14 @@ export interface ExactBoxStyle extends ExactStyle {
   readonly zIndex?: number;
 }
 
+/** The exact line of an imported drawing. It applies only while its ends are still that far apart. */
+export interface Course {
+  /** The x, y pairs from the tail to the head, relative to the center of the source. */
+  readonly points: readonly number[];
+  /** The offset from the center of the source to that of the target. */
+  readonly span: { readonly x: number; readonly y: number };
+}
+
 /** How a connection or an arrow is drawn. */
 export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize">, ExactStyle {
   /** The side that an end is pinned to. */
@@ -97,6 +105,7 @@ export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | 
   readonly labelAt?: number;
   /** The distance of a curve's middle from the straight line, in canvas units. Positive is to the right of travel. */
   readonly bend?: number;
+  readonly course?: Course;
 }
 
 /** How a connection is drawn. */

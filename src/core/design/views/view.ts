@@ -3,7 +3,7 @@ import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts"
 
 /** The fields that each diagram has its own values for. All other fields are shared. */
 export const nodeLayoutKeys = ["position", "size", "collapsed"] as const;
-export const edgeLayoutKeys = ["route", "sourceSide", "targetSide", "bend", "labelAt"] as const;
+export const edgeLayoutKeys = ["route", "sourceSide", "targetSide", "bend", "labelAt", "course"] as const;
 
 /** `parent` is the group that the position is relative to. If the node has left it, the node gets a new position. */
 type NodeLayout = Pick<DesignNode, "id" | "parent" | (typeof nodeLayoutKeys)[number]>;

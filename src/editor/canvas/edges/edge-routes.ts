@@ -200,6 +200,7 @@ const edgeFields: readonly (keyof DesignEdge)[] = [
   "targetSide",
   "line",
   "bend",
+  "course",
   "color",
   "dash",
   "weight",

@@ -23,6 +23,7 @@ const automaticRoute: LineChanges = {
   targetSide: undefined,
   labelAt: undefined,
   bend: undefined,
+  course: undefined,
 };
 
 function getSelectedLine(state: SessionState): Line | null {

@@ -17,7 +17,7 @@ import {
   maxTextEms,
   wholeTextScale,
 } from "#src/core/design/geometry/annotation-text.ts";
-import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
+import { hasLeaderLine, noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { shapeNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { isOutlinedShape } from "#src/core/design/style/shapes.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
@@ -90,7 +90,7 @@ export const AnnotationNode = memo(function AnnotationNode({
         )}
       >
         <svg className={styles["picture"]} aria-hidden="true">
-          {record.pinnedTo === undefined ? null : <LeaderLine note={record} node={record.pinnedTo} />}
+          {hasLeaderLine(record) ? <LeaderLine note={record} node={record.pinnedTo} /> : null}
           {drawing}
         </svg>
         {type === "image" ? (

@@ -6,7 +6,7 @@ import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
 import { namesGroup, roleOfName } from "./type-clues.ts";
-import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
+import { addPiece, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** How far a title can be from its frame's top or bottom border, in pixels. */
 const titleReach = 45;
@@ -20,7 +20,7 @@ const maxPortSide = 26;
 export function assembleVisuals(visuals: readonly Visual[], nodeTexts: ReadonlySet<Visual>): void {
   const findTexts = indexByBox(visuals.filter(({ role, shape }) => role === "text" || shape.form === "icon"));
   for (const visual of visuals.toSorted(descending(({ depth }) => depth))) {
-    if (visual.role !== "component" || visual.absorbedBy !== undefined) continue;
+    if (visual.role !== "component" || visual.pieceOf !== undefined) continue;
     if (isExported(visual)) {
       if (visual.shape.form === "frame") visual.role = "group";
       continue;
@@ -34,31 +34,31 @@ export function assembleVisuals(visuals: readonly Visual[], nodeTexts: ReadonlyS
     if (badge !== undefined) {
       visual.label ||= badge.label;
       visual.icon ??= badge.icon;
-      absorb(visual, badge);
+      addPiece(visual, badge);
       members = members.filter((member) => member !== badge);
     }
     if (members.length === 0 || isCard(visual, members, texts)) {
-      mergeCard(visual, members, texts);
+      nameCard(visual, members, texts);
       continue;
     }
     const title = visual.label === "" ? findTitle(visual, texts, findTexts(visual.box, titleReach)) : undefined;
     if (title !== undefined) {
       visual.label = title.label;
-      absorb(visual, title);
+      addPiece(visual, title);
     }
     const [only] = members;
     visual.role = "group";
     if (visual.label !== "" || namesGroup(visual.icon ?? "")) continue;
-    if (members.length === 1 && only !== undefined) absorb(only, visual);
+    if (members.length === 1 && only !== undefined) addPiece(only, visual);
     if (members.length === 1 || !visual.isConnected) visual.role = "decoration";
   }
 }
 
 /** An unnamed frame isn't a group, so its contents count as its parent's. */
 function contentsOf(visual: Visual): Visual[] {
-  const own = visual.absorbedBy === undefined ? [visual] : [];
+  const own = visual.pieceOf === undefined ? [visual] : [];
   if (visual.role !== "decoration") return own;
-  return [...own, ...visual.children.filter(({ absorbedBy }) => absorbedBy === undefined)];
+  return [...own, ...visual.children.filter(({ pieceOf }) => pieceOf === undefined)];
 }
 
 function isMember({ role, label, isConnected, icon }: Visual, parent: Visual): boolean {
@@ -113,14 +113,14 @@ function isPort({ icon, shape: { form, box } }: Visual): boolean {
   return icon === undefined && form === "box" && Math.min(box.width, box.height) <= maxPortSide && areaOf(box) > 0;
 }
 
-function mergeCard(card: Visual, members: readonly Visual[], texts: readonly Visual[]): void {
-  const pieces = card.children.filter(({ role, absorbedBy }) => absorbedBy === undefined && role !== "note");
+function nameCard(card: Visual, members: readonly Visual[], texts: readonly Visual[]): void {
+  const pieces = card.children.filter(({ role, pieceOf }) => pieceOf === undefined && role !== "note");
   const labeled = new Set([...members, ...texts]);
   const labels = [card, ...pieces.filter((piece) => labeled.has(piece))].map(({ label }) => label);
   card.label = joinNonEmpty(unique(labels), "\n\n");
   spend(card.label.length);
   card.icon = pieces.find(({ icon }) => icon !== undefined)?.icon ?? card.icon;
-  for (const piece of pieces) if (wholeOf(card) !== piece) absorb(card, piece);
+  for (const piece of pieces) if (wholeOf(card) !== piece) addPiece(card, piece);
   if (card.label === "" && card.icon === undefined && !card.isConnected) card.role = "decoration";
   else if (card.label === "" && isPort(card)) card.role = "junction";
   else if (!card.isConnected && members.length === 0 && (card.shape.form === "frame" || card.isAroundOthers))
@@ -136,7 +136,7 @@ function findTitle(frame: Visual, inner: readonly Visual[], near: readonly Visua
     .filter((one) => one.role === "text" || (one.role === "component" && one.label !== "" && gapY(one.box, box) <= 0));
   return findCheapest([...inner, ...outer], (text) => {
     const [top, bottom] = [text.box.y - box.y, bottomOf(box) - text.box.y - text.box.height];
-    if (text.absorbedBy !== undefined || isSentence(text.label)) return Number.POSITIVE_INFINITY;
+    if (text.pieceOf !== undefined || isSentence(text.label)) return Number.POSITIVE_INFINITY;
     if (top < 0) return 15 + Math.max(0, gapY(text.box, box));
     if (top <= titleReach) return top / 3;
     return Math.abs(bottom) <= titleReach ? 2 * titleReach + Math.abs(bottom) : Number.POSITIVE_INFINITY;

@@ -5,7 +5,7 @@ import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { distanceToBox, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
-import { absorb, isDrawn, type Visual } from "./visual.ts";
+import { addPiece, isDrawn, type Visual } from "./visual.ts";
 
 /** The largest gap between a shape and its caption, in pixels. */
 const reach = 36;
@@ -47,10 +47,10 @@ function attachClosest(texts: readonly Visual[], blanks: readonly Visual[], gap:
     .filter(({ text, blank, cost }) => Number.isFinite(cost) && canPair(text, blank))
     .sort(ascending(({ cost }) => cost));
   for (const { text, blank } of pairs) {
-    if (text.absorbedBy !== undefined || blank.label !== "") continue;
+    if (text.pieceOf !== undefined || blank.label !== "") continue;
     blank.label = text.label;
     blank.box = boundingBoxOf([blank.box, text.box]);
-    absorb(blank, text);
+    addPiece(blank, text);
   }
 }
 

@@ -16,7 +16,7 @@ export interface Attachment {
   readonly isSnapped: boolean;
 }
 
-/** Returns the visual at the end of a line, or the one that has absorbed it. */
+/** Returns the visual at the end of a line, or the one that it's a piece of. */
 export const wholeAt = (end: Attachment | undefined): Visual | undefined => end?.visual && wholeOf(end.visual);
 
 /** A line with what its ends touch. If it has one arrowhead, that's at the target. */

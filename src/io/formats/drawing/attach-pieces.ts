@@ -4,12 +4,12 @@ import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { distanceBetween, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isOnlySizes } from "./read-sizes.ts";
 import { roleOfName } from "./type-clues.ts";
-import { absorb, isDrawn, type Visual, wholeOf } from "./visual.ts";
+import { addPiece, isDrawn, type Visual, wholeOf } from "./visual.ts";
 
 /** Shapes with at most this gap look joined, in pixels. */
 export const adjoiningGap = 16;
 
-/** Merges logos, tags such as "x3", and stacked copies into the labeled shape that they touch. */
+/** Makes logos, tags such as "x3", and stacked copies pieces of the labeled shape that they touch. */
 export function attachPieces(visuals: readonly Visual[], neighbors: ReadonlyMap<Visual, ReadonlySet<Visual>>): void {
   const findHosts = indexByBox(visuals.filter((one) => isDrawn(one, "component") && one.label !== ""));
   for (const piece of visuals) {
@@ -25,7 +25,7 @@ export function attachPieces(visuals: readonly Visual[], neighbors: ReadonlyMap<
         roleOfName(one.label) === "server",
     );
     const touching = findCheapest(findHosts(piece.shape.box, adjoiningGap), (near) => {
-      const isSeparate = near === piece || near.absorbedBy !== undefined || neighbors.get(piece)?.has(near);
+      const isSeparate = near === piece || near.pieceOf !== undefined || neighbors.get(piece)?.has(near);
       return !isSeparate && (isSize || isCopy(piece, near) || isTag(piece, near))
         ? Math.max(gapX(piece.shape.box, near.box), gapY(piece.shape.box, near.box))
         : Number.POSITIVE_INFINITY;
@@ -34,7 +34,7 @@ export function attachPieces(visuals: readonly Visual[], neighbors: ReadonlyMap<
     if (host === undefined || host === piece) continue;
     if (describes(piece.icon ?? "", host)) host.icon ??= piece.icon;
     if (!host.label.includes(piece.label)) host.label += `\n\n${piece.label}`;
-    absorb(host, piece);
+    addPiece(host, piece);
   }
 }
 

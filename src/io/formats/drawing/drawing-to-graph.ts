@@ -3,30 +3,21 @@ import { normalizeSpelling } from "#src/analysis/inference/names/recognize-name.
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { areaOf } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, definedFields, descending, groupBy, nonEmpty } from "#src/core/util/collections.ts";
+import { parseStep } from "#src/core/design/text/parse-step.ts";
+import { definedFields, descending, groupBy, nonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
-import { findIslands } from "../../import/find-islands.ts";
 import { unlabeledName } from "../../import/flow/infer-types.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
-import type { Decoration } from "../../import/original/drawn-items.ts";
 import { asDecoration } from "../../import/original/settle-decoration.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
 import { namesAddress } from "../../import/weigh-clues.ts";
-import { type Wire, wholeAt } from "./attach-ends.ts";
+import type { Wire } from "./attach-ends.ts";
 import { adjoiningGap } from "./attach-pieces.ts";
-import {
-  appearanceOf,
-  boxStyleOf,
-  drawAsIs,
-  isShownByWhole,
-  lineStyleOf,
-  pathOf,
-  toArrow,
-  toStroke,
-} from "./draw-decoration.ts";
-import type { Drawing, Shape } from "./drawing.ts";
+import { lineLookOf } from "./draw-line.ts";
+import { drawPage } from "./draw-page.ts";
+import type { Drawing } from "./drawing.ts";
 import { distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
 import { readSizes, withoutCount } from "./read-sizes.ts";
@@ -41,7 +32,7 @@ const minFrameArea = 10_000;
 
 /** Converts one page of a drawing to a graph. Call it inside a work budget. */
 export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
-  const { visuals, pieces, wires, links: allLinks } = interpretDrawing(drawing);
+  const { visuals, pieces, links: allLinks } = interpretDrawing(drawing);
   // Lines at an empty subnet show where components run, unless an arrow leads into it.
   const entered = new Set(allLinks.filter(({ wire }) => wire.arrowheads > 0).map(({ target }) => target));
   const isPlacement = ({ source, target }: Link) =>
@@ -53,81 +44,41 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   const owners = findStoreOwners(links.length > 0 ? visuals : [], linked);
   for (const store of owners.keys()) linked.add(store);
   const title = findTitle(visuals, linked);
-  const items = findItems(visuals, linked, title);
-  const shownPieces = groupBy(pieces.filter(isShownByWhole), wholeOf);
-  const parentOf = ({ parent }: Visual): string | undefined => {
-    let group = parent;
-    while (group !== undefined && !items.has(group)) group = group.parent;
-    return group?.shape.key;
-  };
-
-  const components: ImportedComponent[] = [];
-  const decorations: Decoration[] = (drawing.strokes ?? []).map((stroke) => toStroke(stroke));
-  const wholeKeys = new Map<string | undefined, string>();
-  const joins = findJoins(wires, links);
-  for (const visual of [...visuals, ...pieces]) {
-    const whole = wholeOf(visual);
-    const role = items.get(visual);
-    if (role !== undefined) {
-      const merged = (shownPieces.get(visual) ?? []).map(({ shape }) => shape);
-      const found = {
-        ...omit(toComponent(visual, file, merged), "parent"),
-        ...definedFields({ parent: parentOf(visual) }),
-      };
-      const isUnused = role === "decoration" || (links.length > 0 && isPlainBox(visual, found, linked));
-      components.push(isUnused ? asDecoration(found) : found);
-    } else if (items.has(whole) && isShownByWhole(visual)) wholeKeys.set(visual.shape.key, whole.shape.key);
-    // A text without a label has become a line's label.
-    else if (!joins.has(visual) && !(visual.shape.form === "text" && visual.label === "")) {
-      const drawn = drawAsIs(visual, parentOf(visual));
-      decorations.push(...drawn.decorations);
-      if (drawn.shape !== undefined) components.push(drawn.shape);
-    }
-  }
-
-  const keyOf = (key: string | undefined): string | undefined => wholeKeys.get(key) ?? key;
-  const connectionKeys = new Map<Wire, string[]>();
-  const drawn = toConnections(links, file, connectionKeys);
-  // Identical lines cover each other.
-  for (const copies of groupBy(wires, ({ line, label }) => JSON.stringify([label, pathOf(line)])).values()) {
-    const keys = copies.flatMap((wire) => connectionKeys.get(wire) ?? []);
-    for (const wire of copies.slice(0, 1)) if (!joins.has(wire)) decorations.push(...toArrow(wire, keyOf, keys));
-  }
+  const inModel = findModel(visuals, linked, title);
+  for (const one of visuals) if (one.role === "component" && !linked.has(one) && isEmptyFrame(one)) one.role = "group";
+  // A frame that crosses other groups can't be a container.
+  const items = new Set(visuals.filter((one) => inModel.has(one) || (one.role === "group" && !one.isAroundOthers)));
+  const { appearances, decorations } = drawPage(drawing, [...visuals, ...pieces], items);
+  const components = [...items].map((visual): ImportedComponent => {
+    const { parent: _, subtitle: __, ...component } = toComponent(visual, file);
+    const appearance = appearances.get(visual);
+    // A piece shows its own text.
+    const subtitle = nonEmpty(restOfLabel(appearance?.text ?? "", nameOf(visual)));
+    const found = { ...component, ...definedFields({ appearance, subtitle, parent: appearance?.parent }) };
+    const isUnused = !inModel.has(visual) || (links.length > 0 && isPlainBox(visual, found, linked));
+    return isUnused ? asDecoration(found) : found;
+  });
   const implied = [...owners].map(([store, owner]) => ({
     key: `${owner.shape.key}:${store.shape.key}`,
     source: owner.shape.key,
     target: store.shape.key,
     at: { file, line: store.shape.line },
     guess: `${nameOf(store)} is drawn against ${nameOf(owner)}`,
+    style: { line: "straight", heads: "none" } as const,
   }));
   return {
     ...(title !== undefined && { title: splitLabel(title.label).name }),
     components,
-    connections: [...drawn, ...implied],
+    connections: [...toConnections(links, file), ...implied],
     decorations,
     warnings: [],
   };
 }
 
-/** Returns the visuals that become components or groups, and whether the model can use each. */
-function findItems(
-  visuals: readonly Visual[],
-  linked: ReadonlySet<Visual>,
-  title: Visual | undefined,
-): ReadonlyMap<Visual, "model" | "decoration"> {
+/** Returns the components that the model can use, and the groups around them. */
+function findModel(visuals: readonly Visual[], linked: ReadonlySet<Visual>, title?: Visual): ReadonlySet<Visual> {
   const used = visuals.filter((one) => one !== title && one.role === "component" && isUsable(one, linked));
-  const inModel = reachableFrom([...used, ...linked], ({ parent }) => parent && [parent]);
-  const items = new Map<Visual, "model" | "decoration">();
-  for (const visual of visuals) {
-    const { role, shape } = visual;
-    if (role === "component" && !linked.has(visual) && isEmptyFrame(visual)) visual.role = "group";
-    // A frame that crosses other groups can't be a container.
-    const isContainer = visual.role === "group" && !visual.isAroundOthers;
-    const isCaptionedIcon = role === "component" && shape.iconId !== undefined;
-    if (inModel.has(visual)) items.set(visual, "model");
-    else if (isContainer || (isCaptionedIcon && visual.label !== "")) items.set(visual, "decoration");
-  }
-  return items;
+  return reachableFrom([...used, ...linked], ({ parent }) => parent && [parent]);
 }
 
 /** Returns true for a decision diamond, or for a box without a known type that no line reaches. */
@@ -139,32 +90,21 @@ function isPlainBox(visual: Visual, component: ImportedComponent, linked: Readon
   return (!isReached || component.appearance?.outline === "diamond") && resolveKind(component).kind === "undecided";
 }
 
-/** Returns the unlabeled lines and the junctions that only lead to connections, which replace them. */
-function findJoins(wires: readonly Wire[], links: readonly Link[]): ReadonlySet<Wire | Visual> {
-  const ties = wires.flatMap((wire) =>
-    [wire.source, wire.target].map((end) => [wire, wholeAt(end)?.role === "junction" ? wholeAt(end) : end?.wire]),
-  );
-  const linkedWires = new Set<Wire | Visual>(links.map(({ wire }) => wire));
-  const joined = new Set<Wire | Visual>(links.flatMap(({ wire, isJoined }) => (isJoined ? wire : [])));
-  const pieces = new Set(ties.flat().filter((piece) => piece !== undefined));
-  const trees = findIslands(pieces, ties).filter((island) => island.some((piece) => joined.has(piece)));
-  return new Set(trees.flat().filter((piece) => piece.label === "" && !linkedWires.has(piece)));
-}
-
-/** @param keysByWire receives the keys of each line's connections */
-function toConnections(links: readonly Link[], file: string, keysByWire: Map<Wire, string[]>): ImportedConnection[] {
+function toConnections(links: readonly Link[], file: string): ImportedConnection[] {
   // If every line is dashed, that's the diagram's style and doesn't mean async.
   const hasSolidLines = links.some(({ wire }) => !wire.line.isDashed);
   const endsOf = ({ source, target }: Link): string => `${source.shape.key}\n${target.shape.key}`;
   const parallel = groupBy(links, endsOf);
+  const usedWires = new Set<Wire>();
   return links.map((link): ImportedConnection => {
-    const { wire, source, target, isJoined } = link;
+    const { wire, source, target } = link;
     const ends = { source: source.shape.key, target: target.shape.key };
-    const key = keysByWire.has(wire) ? `${wire.line.key}:${ends.source}:${ends.target}` : wire.line.key;
-    appendTo(keysByWire, wire, key);
+    const key = usedWires.has(wire) ? `${wire.line.key}:${ends.source}:${ends.target}` : wire.line.key;
+    usedWires.add(wire);
     const label = labelOf(link);
-    const step = Number(/^\(?([1-9]\d?)[.)]?$/.exec(label)?.[1]);
-    const style = lineStyleOf(wire.line);
+    const step = isMarker(label) ? parseStep(label.replace(/^\(|[.)]$/g, "")) : undefined;
+    const { color, dash, weight, heads } = lineLookOf(wire.line);
+    const style = definedFields({ color, dash, weight, heads });
     const isDashed = wire.line.isDashed && hasSolidLines;
     // Several steps along one connection aren't several calls.
     const others = parallel.get(endsOf(link)) ?? [];
@@ -173,10 +113,10 @@ function toConnections(links: readonly Link[], file: string, keysByWire: Map<Wir
       key,
       ...ends,
       at: { file, line: wire.line.line },
+      lineKey: wire.line.key,
       evidence: wire.arrowheads === 0 ? "lines" : "arrows",
-      ...(step > 0 ? { step } : definedFields({ label: nonEmpty(label) })),
+      ...(step !== undefined ? { step } : definedFields({ label: nonEmpty(label) })),
       ...definedFields({ guess: findDoubt(link) }),
-      ...(!isJoined && { path: { ...pathOf(wire.line), ends: [ends.source, ends.target] } }),
       ...(isRepeat && { isDisplayOnly: true }),
       isUndirected: wire.arrowheads !== 1,
       isDashed,
@@ -267,16 +207,19 @@ function isUsable(visual: Visual, linked: ReadonlySet<Visual>): boolean {
   return !namesAddress(nameOf(visual)) && !isEmptyFrame(visual);
 }
 
-/** Returns the lines of a label that have a word which isn't in the name. */
+/** Returns the lines of a label that follow the name, as they were written. */
 function restOfLabel(label: string, name: string): string {
-  const tokensOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-  const shown = new Set(tokensOf(name));
-  const lines = label.split("\n").filter((line) => tokensOf(line).some((word) => !shown.has(word)));
-  return lines.map((line) => line.trim()).join("\n");
+  const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const missing = new Set(wordsOf(name));
+  const lines = label.slice(0, limits.textFieldLength).split("\n");
+  for (const [index, line] of lines.entries()) {
+    for (const word of wordsOf(line)) missing.delete(word);
+    if (missing.size === 0) return lines.slice(index + 1).join("\n");
+  }
+  return "";
 }
 
-/** @param pieces the shapes that the component is merged with */
-export function toComponent(visual: Visual, file: string, pieces: readonly Shape[] = []): ImportedComponent {
+export function toComponent(visual: Visual, file: string): ImportedComponent {
   const { shape, label, icon, parent } = visual;
   const name = nameOf(visual);
   const { details } = splitLabel(label);
@@ -289,12 +232,15 @@ export function toComponent(visual: Visual, file: string, pieces: readonly Shape
     key: shape.key,
     name: withoutCount(name, sizes),
     at: { file, line: shape.line },
-    appearance: appearanceOf(shape, pieces),
     software: icon,
-    style: boxStyleOf(shape),
+    style: shape.form === "icon" ? {} : definedFields({ color: shape.appearance?.color }),
     ...(isGroup && { isGroup }),
     ...clues,
-    ...definedFields({ parent: parent?.shape.key, subtitle: nonEmpty(restOfLabel(label, name)), sizes }),
+    ...definedFields({
+      parent: parent?.shape.key,
+      subtitle: nonEmpty(restOfLabel(label, name).replace(/\n+/g, "\n").trim()),
+      sizes,
+    }),
   };
 }
 

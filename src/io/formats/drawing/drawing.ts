@@ -10,6 +10,8 @@ interface DrawnElement {
   readonly line: number;
   /** Plain text. An empty line separates paragraphs, such as a name and its description. */
   readonly label: string;
+  /** The label as it's displayed, line for line, without the text of `parts`. Defaults to `label`. */
+  readonly text?: string | undefined;
   /** The design data that Plimsoll exported with the element, if any. */
   readonly record?: unknown;
   /** Every style of an exported element, but only the chosen styles of any other. */
@@ -23,8 +25,6 @@ export interface Shape extends DrawnElement {
   readonly form: "box" | "frame" | "icon" | "text" | "note" | "junction";
   /** As the tool displays it, after any rotation. In absolute coordinates. */
   readonly box: Box;
-  /** The label as it's displayed, line for line, without the text of `parts`. Defaults to `label`. */
-  readonly text?: string | undefined;
   /** The area of a label that's drawn outside the shape. */
   readonly labelBox?: Box | undefined;
   /** The side of the shape that `labelBox` is on. */

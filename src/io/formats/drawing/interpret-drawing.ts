@@ -1,7 +1,6 @@
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
-import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { indexNeighbors } from "../../import/find-islands.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions, attachFarCaptions } from "./attach-captions.ts";
@@ -10,17 +9,16 @@ import { attachPieces } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
 import { closestOnSegment, distanceBetween, findCheapest } from "./geometry.ts";
 import { isSampleLine, markLegends } from "./mark-legends.ts";
-import { mergeTables } from "./merge-tables.ts";
+import { markTables } from "./mark-tables.ts";
 import { isLineLabel, isMarker, isProse, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";
-import { absorb, isDrawn, isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
+import { isDrawn, isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
 
 interface Interpretation {
   /** Each visual's `parent` is the group that it's in. */
   readonly visuals: readonly Visual[];
-  /** The visuals that others have absorbed. */
+  /** The visuals that belong to others, such as captions. */
   readonly pieces: readonly Visual[];
-  readonly wires: readonly Wire[];
   readonly links: readonly Link[];
   /** The lines that touch a component at one end and nothing at the other. */
   readonly looseWires: readonly Wire[];
@@ -55,8 +53,7 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
   assembleVisuals(visuals, findConnectedTexts(wires, true));
   for (const text of findConnectedTexts(wires, false)) text.role = "component";
   attachPieces(visuals, findNeighbors(wires));
-  mergeTables(visuals, findNeighbors(wires));
-  const callers = mergeCallers(wires);
+  markTables(visuals, findNeighbors(wires));
   // A box of prose at the end of a single line is a comment on the other end.
   for (const [visual, { size }] of findNeighbors(wires)) {
     const isComment = size === 1 && visual.icon === undefined && isProse(visual.label);
@@ -68,7 +65,6 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
   const isName = ({ label, box }: Visual) =>
     (/^\p{Lu}/u.test(label) && parseName(label).kind !== null) || findSegments(box, labelReach).length === 0;
   attachFarCaptions(visuals, findFreeTexts().filter(isName));
-  for (const caller of callers) caller.label ||= "Client";
   for (const text of findFreeTexts()) {
     const center = centerOf(text.box);
     const segment = findCheapest(findSegments(text.box, labelReach), ({ wire, from, to }) => {
@@ -93,12 +89,11 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
   });
   for (const visual of visuals.toSorted(ascending(({ depth }) => depth))) {
     const { parent } = visual;
-    if (parent?.role !== "group" || parent.absorbedBy !== undefined) visual.parent = parent?.parent;
+    if (parent?.role !== "group" || parent.pieceOf !== undefined) visual.parent = parent?.parent;
   }
   return {
-    visuals: visuals.filter(({ absorbedBy }) => absorbedBy === undefined),
-    pieces: visuals.filter(({ absorbedBy }) => absorbedBy !== undefined),
-    wires,
+    visuals: visuals.filter(({ pieceOf }) => pieceOf === undefined),
+    pieces: visuals.filter(({ pieceOf }) => pieceOf !== undefined),
     links,
     looseWires,
   };
@@ -121,7 +116,7 @@ function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<V
       [target, source],
     ]) {
       const text = end?.visual;
-      if (text?.role !== "text" || text.absorbedBy !== undefined || other === undefined) continue;
+      if (text?.role !== "text" || text.pieceOf !== undefined || other === undefined) continue;
       if (isExported(text) || other.visual === text || isSentence(text.label) || isLineLabel(text.label)) continue;
       if (isToSibling && (other.visual === undefined || wholeOf(other.visual).parent !== text.parent)) continue;
       const isPointedAt = (arrowheads === 2 || (arrowheads === 1 && end === target)) && /\p{L}/u.test(text.label);
@@ -129,29 +124,4 @@ function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<V
     }
   }
   return texts;
-}
-
-/** Unknown icons that only call the same targets, such as a phone and a browser, are one caller with one caption. */
-function mergeCallers(wires: readonly Wire[]): Visual[] {
-  const called = new Set(
-    wires.flatMap(({ source, target, arrowheads }) => (arrowheads === 1 ? [target] : [source, target])).map(wholeAt),
-  );
-  const callers = [...findNeighbors(wires)].filter(
-    ([one]) => isDrawn(one, "component") && one.shape.form === "icon" && one.icon === undefined && !called.has(one),
-  );
-  const rows = groupBy(callers, ([, targets]) =>
-    [...targets]
-      .map(({ shape }) => shape.key)
-      .sort()
-      .join(),
-  );
-  return [...rows.values()].flatMap((row) => {
-    const icons = row.map(([icon]) => icon);
-    const blanks = icons.filter(({ label }) => label === "");
-    const caller = icons.find(({ label }) => parseName(label).kind === "client") ?? blanks.shift();
-    if (caller === undefined) return [];
-    caller.box = boundingBoxOf([caller, ...blanks].map(({ box }) => box));
-    for (const blank of blanks) absorb(caller, blank);
-    return caller;
-  });
 }

@@ -5,7 +5,7 @@ import { spend } from "#src/core/util/work-budget.ts";
 import type { Wire } from "./attach-ends.ts";
 import type { LineEnd } from "./drawing.ts";
 import { indexByBox } from "./geometry.ts";
-import { absorb, isExported, type Visual } from "./visual.ts";
+import { addPiece, isExported, type Visual } from "./visual.ts";
 
 const legendTitle =
   /^(?:(?:diagram |colou?r )?(?:legend[ae]?|key)|légende|leyenda|легенда|图例|凡例|범례)\s*(?::|\n|$)|^[━─]{2,}[^━─\n]+[━─]{2}\W*\w/i;
@@ -13,7 +13,7 @@ const legendTitle =
 const entryGap = 30;
 
 /**
- * Merges each legend into one visual. A legend is a frame with that title, the unconnected shapes that follow such a
+ * Keeps legends out of the model. A legend is a frame with that title, the unconnected shapes that follow such a
  * title, a box of sample arrows, or a color swatch.
  */
 export function markLegends(visuals: readonly Visual[], wires: readonly Wire[]): void {
@@ -21,7 +21,7 @@ export function markLegends(visuals: readonly Visual[], wires: readonly Wire[]):
     frame.label = "Legend";
     frame.isConnected = false;
   }
-  const isLoose = (visual: Visual) => !visual.isConnected && !isExported(visual) && visual.absorbedBy === undefined;
+  const isLoose = (visual: Visual) => !visual.isConnected && !isExported(visual) && visual.pieceOf === undefined;
   const findNear = indexByBox(visuals);
   for (const title of visuals) {
     if (!legendTitle.test(title.label) || title.shape.form === "icon" || !isLoose(title)) continue;
@@ -41,7 +41,7 @@ export function markLegends(visuals: readonly Visual[], wires: readonly Wire[]):
       }
     }
     title.role = "legend";
-    for (const entry of entries) if (entry !== title && entry.absorbedBy === undefined) absorb(title, entry);
+    for (const entry of entries) if (entry !== title && entry.pieceOf === undefined) addPiece(title, entry);
   }
   for (const swatch of visuals) {
     const { form, box } = swatch.shape;

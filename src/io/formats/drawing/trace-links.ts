@@ -5,7 +5,7 @@ import type { Attachment, Wire } from "./attach-ends.ts";
 import { wholeAt } from "./attach-ends.ts";
 import { findCheapest } from "./geometry.ts";
 import { stemOf } from "./split-label.ts";
-import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
+import { addPiece, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** Two visuals that a line connects, directly or by way of other lines. */
 export interface Link {
@@ -71,7 +71,7 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
     const [top, bottom, arrows] = [visualAt(wire.source), visualAt(wire.target), trunks.get(wire)?.arrows];
     const hasArrows = arrows !== undefined && arrows.source.length + arrows.target.length > 0;
     if (hasArrows && top && bottom && top !== bottom && top.label === bottom.label && !isExported(bottom))
-      absorb(top, bottom);
+      addPiece(top, bottom);
   }
 
   const follow = (first: Wire, side: Side): Visual[] => {

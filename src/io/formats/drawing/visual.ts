@@ -6,12 +6,13 @@ import { spend } from "#src/core/util/work-budget.ts";
 import type { Shape } from "./drawing.ts";
 import { findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 
-/** A thing that a person sees in a drawing. It starts as one shape, and absorbs its caption and other pieces. */
+/** A thing that a person sees in a drawing. It only records what a shape means, and never changes how it looks. */
 export interface Visual {
   readonly shape: Shape;
   /** The shape's area, with its label or caption if that's outside. */
   box: Box;
   role: "component" | "group" | "text" | "note" | "junction" | "legend" | "decoration";
+  /** The words that name and describe it, including those of its pieces. */
   label: string;
   icon: string | undefined;
   parent: Visual | undefined;
@@ -20,25 +21,26 @@ export interface Visual {
   /** True if the shape is drawn around others that have another parent, such as a frame that crosses it. */
   isAroundOthers: boolean;
   isConnected: boolean;
-  absorbedBy: Visual | undefined;
+  /** The visual that this one only names or decorates. A line to the piece connects that visual. */
+  pieceOf: Visual | undefined;
 }
 
 export const isExported = ({ shape }: Visual): boolean => shape.record !== undefined;
 
 /** Returns true if the visual has one of the roles, isn't a piece of another, and wasn't exported by Plimsoll. */
 export const isDrawn = (visual: Visual, ...roles: readonly Visual["role"][]): boolean =>
-  roles.includes(visual.role) && visual.absorbedBy === undefined && !isExported(visual);
+  roles.includes(visual.role) && visual.pieceOf === undefined && !isExported(visual);
 
-export function absorb(whole: Visual, piece: Visual): void {
-  piece.absorbedBy = whole;
+export function addPiece(whole: Visual, piece: Visual): void {
+  piece.pieceOf = whole;
   whole.isConnected ||= piece.isConnected;
 }
 
 /** Returns the visual that this one is a piece of, or the visual itself. */
 export function wholeOf(visual: Visual): Visual {
   let whole = visual;
-  while (whole.absorbedBy !== undefined) whole = whole.absorbedBy;
-  if (whole !== visual) visual.absorbedBy = whole;
+  while (whole.pieceOf !== undefined) whole = whole.pieceOf;
+  if (whole !== visual) visual.pieceOf = whole;
   return whole;
 }
 
@@ -81,7 +83,7 @@ export function nestShapes(shapes: readonly Shape[]): Visual[] {
       depth: -1,
       isAroundOthers: false,
       isConnected: false,
-      absorbedBy: undefined,
+      pieceOf: undefined,
     }),
   );
   const byKey = keyBy(visuals, (visual) => visual.shape.key);

@@ -27,9 +27,8 @@ export function readIcon(key: string, pieces: readonly Element[]): Shape {
   const [first] = caption.map((piece) => piece.label ?? piece);
   const labelBox = first && boundingBoxOf(caption.map((piece) => (piece.label ?? piece).box));
   const isOutside = labelBox !== undefined && !containsPoint(artworkBox, centerOf(labelBox));
-  const image = pieces.find((piece) => piece.image !== undefined);
   const lettering = pieces.filter((piece) => !caption.includes(piece)).map((piece) => piece.label ?? piece);
-  const parts = lettering.filter((piece) => piece.type === "text" || (piece.image !== undefined && piece !== image));
+  const parts = lettering.filter((piece) => piece.type === "text" || piece.image !== undefined);
   return {
     key,
     line: pieces[0]?.line ?? 1,
@@ -39,7 +38,6 @@ export function readIcon(key: string, pieces: readonly Element[]): Shape {
     box,
     fontSize: fontSizeOf(first?.fields ?? {}),
     icon: recognizeIcon(pieces),
-    image: image?.image,
     artwork: strokes.filter(({ type }) => type !== "image").map(readStroke),
     parts: parts.flatMap((piece) => readShape(piece) ?? []),
     labelBox,

@@ -92,6 +92,7 @@ function readLine(
     ...(record === undefined
       ? { label: text.trim(), style: chosenStyle(unpinned, toolDefaults) }
       : { label: text, record, style: pinned }),
+    text: asString(label?.fields["text"]).trim() || undefined,
     // Only an elbow arrow ends at its fixed point. Other arrows aim at it.
     appearance: unpinned.line === "elbow" ? pinned : unpinned,
     start: { key: resolve(ends[0]), point: points[0], hasArrowhead: isArrowhead(startArrowhead) },

@@ -92,7 +92,9 @@ test("doesn't name an icon after the filler text in its artwork", () => {
     element("screen", "rectangle", [-195, 5, 50, 80], grouped),
   ];
   const call = stroke("e", "arrow", [-135, 30, -5, 30]);
-  expect(read(...phone, text("Lorem ipsum", -200, 20, grouped), ...api, call).edges).toEqual(["Client -> API?"]);
+  expect(read(...phone, text("Lorem ipsum", -200, 20, grouped), ...api, call).edges).toEqual([
+    "Unlabeled client -> API?",
+  ]);
 });
 
 test("nests a titled rectangle in a frame", () => {

@@ -1,58 +1,64 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import type { LineStyle, Shape, Style } from "#src/core/design/style/style.ts";
+import type { ExactBoxStyle, ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
 
-/** How a component looks in a drawing. All lengths in this file are in the original's own absolute coordinates. */
-export interface DrawnAppearance {
-  readonly box: Box;
-  readonly fontSize: number;
-  /** The outline to use if the model can't use the component. */
-  readonly outline: Shape;
-  /** True for an icon without a box around it. */
-  readonly isIcon: boolean;
-  readonly iconId?: string | undefined;
-  /** The area of an icon's caption, if that's to its left or right. */
-  readonly sideCaption?: Box | undefined;
-  /** An embedded image file, in base64. */
-  readonly image?: string | undefined;
-}
-
-/** The course of a line. */
-export interface DrawnPath extends Pick<LineStyle, "line" | "sourceSide" | "targetSide" | "labelAt"> {
-  /** The keys of the items at the start and the end. */
-  readonly ends: readonly [string | undefined, string | undefined];
-  /** From the start to the end. */
-  readonly points: readonly Position[];
-}
-
-interface DecorationBase {
+/** All lengths in this file are in the original's own absolute coordinates. */
+interface DrawnItem {
   readonly key: string;
   /** The key of the enclosing group. */
   readonly parent?: string | undefined;
+  /** The key of the component that this is a piece of, such as its caption or logo. They move together. */
+  readonly pieceOf?: string | undefined;
   readonly box: Box;
-  readonly style: Style;
 }
 
-export interface BoxDecoration extends DecorationBase {
-  readonly type: "text" | "note" | "frame" | "image";
+export type BoxLook = ExactBoxStyle & Style<"color" | "align" | "dash">;
+
+/** How a shape, text, icon, or image looks in a drawing, whether or not it's a component. */
+export interface DrawnAppearance extends DrawnItem {
+  /** A `text` has no border or fill. */
+  readonly type: "shape" | "text" | "note" | "image";
+  /** The shape's own label, as it was written. */
   readonly text: string;
-  readonly fontSize: number;
+  readonly look: BoxLook & { readonly fontSize: number };
+  readonly outline: Shape;
+  /** True for an icon without a box around it. If the design has no artwork for it, it shows `outline`. */
+  readonly isIcon: boolean;
+  /** The side of an icon that has its text. */
+  readonly textSide?: Side | undefined;
+  readonly iconId?: string | undefined;
   /** An embedded image file, in base64. */
   readonly image?: string | undefined;
+  readonly link?: string | undefined;
+  /** Where a collapsed group is displayed. */
+  readonly collapsedBox?: Box | undefined;
 }
 
-export interface StrokeDecoration extends DecorationBase {
-  readonly type: "freehand";
+/** The geometry of a line, from its tail to its head. */
+export interface DrawnPath extends Pick<LineStyle, "line" | "sourceSide" | "targetSide" | "labelAt"> {
+  /** The keys of the items at the start and the end. */
+  readonly ends: readonly [string | undefined, string | undefined];
+  /** The ends and the waypoints that the author placed. */
   readonly points: readonly Position[];
 }
 
-export interface ArrowDecoration extends DecorationBase {
-  readonly type: "arrow";
-  readonly text: string;
-  readonly path: DrawnPath;
-  /** The keys of the connections that the line stands for. It's drawn only if the design gets none of them. */
-  readonly connections: readonly string[];
+export interface DrawnStroke extends DrawnItem {
+  readonly type: "freehand";
+  readonly points: readonly Position[];
+  readonly width?: number | undefined;
+  readonly look: BoxLook;
 }
 
-/** An item of a drawing that becomes an annotation. */
-export type Decoration = BoxDecoration | StrokeDecoration | ArrowDecoration;
+/** A line becomes a connection if the design gets one with its key as `lineKey`, and otherwise an arrow. */
+export interface DrawnLine extends DrawnItem {
+  readonly type: "arrow";
+  /** The line's own label, as it was written. */
+  readonly text: string;
+  readonly look: ExactStyle & Style<"color" | "dash" | "weight" | "heads">;
+  readonly path: DrawnPath;
+  /** The line as the tool displays it, with every corner. */
+  readonly course: readonly Position[];
+}
+
+/** An item of a drawing that isn't a component or a group. */
+export type Decoration = DrawnAppearance | DrawnStroke | DrawnLine;

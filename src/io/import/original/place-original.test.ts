@@ -116,17 +116,17 @@ test("doesn't put a shape into a group that it's wider than", () => {
   expect(nodes.get("private-subnet")).not.toHaveProperty("parent");
 });
 
-test("keeps a colored outline without a fill as a frame", () => {
+test("keeps a colored outline without a fill", () => {
   const { annotations } = importCells(mxVertex("ring", "", [-50, -50, 400, 300], "fillColor=none;strokeColor=#ff9933"));
-  expect([...annotations.values()]).toMatchObject([{ type: "frame", colour: "orange" }]);
+  expect([...annotations.values()]).toMatchObject([{ shape: "rectangle", fillColor: "none", strokeColor: "#ff9933" }]);
 });
 
-test("keeps a group's title above the text in its corner", () => {
+test("leaves a text in a group's corner where it is", () => {
   const drawn = importCells(
     mxVertex("host", "Private subnet", [-100, -100, 400, 400], `shape=mxgraph.aws4.group;${font}`),
     mxVertex("text", "since 2019, and it isn't going away.", [-90, -95, 200, 20], `text;${font}`),
   );
-  expect([...drawn.annotations.values()][0]?.position?.y).toBeGreaterThanOrEqual(30);
+  expect([...drawn.annotations.values()][0]?.position).toEqual({ x: 10, y: 10 });
 });
 
 test("shows an embedded SVG once it's redrawn", () => {
@@ -166,14 +166,7 @@ test("keeps the caption of an unconnected icon beside it", () => {
     mxVertex("role", "Task role", [0, 300, 40, 40], style),
     mxEdge("visit", "users", "api"),
   );
-  const { annotations } = sceneOf(drawn, kindDirectory.isContainer);
-  const icon = required(
-    annotations.find(({ annotation }) => annotation.icon),
-    "an icon",
-  );
-  const caption = required(
-    annotations.find(({ annotation }) => annotation.text === "Task role"),
-    "a caption",
-  );
-  expect(caption.box.x).toBeGreaterThanOrEqual(icon.box.x + 40);
+  expect([...drawn.annotations.values()]).toMatchObject([
+    { text: "Task role", nameSide: "right", size: { width: 40, height: 40 } },
+  ]);
 });

@@ -1,54 +1,24 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import {
-  type Box,
-  containsBox,
-  expandBox,
-  offsetBetween,
-  overlaps,
-  rightOf,
-  roundPoint,
-  zeroPoint,
-} from "#src/core/design/geometry/box.ts";
-import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { minContainerWidth } from "#src/core/design/geometry/shown-size.ts";
+import { type Box, offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { formatImageSize, mergeImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { columnGap } from "#src/core/design/node-sizes.ts";
-import { ancestorsOf } from "#src/core/design/queries.ts";
-import { addTo, definedFields, keyBy, nonEmpty } from "#src/core/util/collections.ts";
+import { isShape } from "#src/core/design/style/shapes.ts";
+import { addTo, definedFields, keyBy } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type BuiltNode, type Layer, warnIfShortened } from "../build-nodes.ts";
 import type { Link } from "../orient-connections.ts";
-import { annotateLooseShapes, detachSideCaptions } from "./annotate-loose-shapes.ts";
-import { chooseScale, type DrawnNode, fitNode, scaleBox, scalePoint } from "./choose-scale.ts";
-import type { Decoration } from "./drawn-items.ts";
+import { CanvasTransform } from "./canvas-transform.ts";
+import type { Decoration, DrawnAppearance, DrawnLine } from "./drawn-items.ts";
 import { toDesignImage } from "./embedded-images.ts";
-import { followPath, reversePath } from "./follow-path.ts";
-import { arrowAnnotations, boxAnnotation, strokeAnnotation, type Unplaced } from "./to-annotations.ts";
-
-interface Placed {
-  readonly node: DesignNode;
-  /** Absolute, in canvas units. */
-  box: Box;
-  readonly drawn: Box;
-}
-
-/** Something that a container must keep inside its border and below its title. */
-interface Content extends Omit<Placed, "node"> {
-  readonly parent: string | undefined;
-}
-
-/** The space between a container and a card that outgrew it, in canvas units. */
-const containerMargin = 8;
-/** A container shows its title inside its top border, wherever the original has it. */
-const titleHeight = 30;
+import { alongLine, type Placed, toArrowAnnotation } from "./place-lines.ts";
+import { toBoxAnnotation, toStrokeAnnotation, type Unplaced, withAppearance } from "./to-items.ts";
 
 /**
- * Gives the nodes and connections of a drawing the geometry that they have there, and adds its decoration. The original
- * goes to the right of anything that the design already has.
+ * Shows every item of a drawing once, where and as the drawing has it: as the node or connection that the design has
+ * for it, or else as an annotation.
  * @param links the source of each connection, by edge ID
  */
 export function placeOriginal(
@@ -57,128 +27,120 @@ export function placeOriginal(
   links: ReadonlyMap<string, Link>,
   { graph, current, rows }: Layer,
 ): Design {
-  const images = new ImageStore(design);
-  const captioned = built.flatMap(({ node: { id }, component: { key, appearance } }) => {
-    const node = design.nodes.get(id);
-    return node && appearance ? { key, node, appearance } : [];
-  });
-  const { drawnNodes, captions } = detachSideCaptions(captioned, design);
-  const decorations = [...(graph.decorations ?? []), ...captions];
-  const texts = decorations.flatMap((each) => (each.type === "text" ? each : []));
-  const scale = chooseScale(drawnNodes, texts);
-  const ids = new Map<string | undefined, string>(drawnNodes.map(({ key, node }) => [key, node.id]));
-  const artwork = decorations.flatMap(({ type, parent, box }) =>
-    type === "arrow" || type === "frame" ? [] : { parent: ids.get(parent), drawn: box, box: scaleBox(box, scale) },
-  );
-  const placed = placeNodes(drawnNodes, artwork, scale);
-  const origin = findOrigin(current, [...drawnNodes.map(({ appearance }) => appearance), ...decorations], scale);
-  const positionIn = (parent: string | undefined, point: Position): Position =>
-    offsetBetween(roundPoint(placed.get(parent ?? "")?.box ?? origin), roundPoint(point));
+  const items = [...graph.components.flatMap(({ appearance }) => appearance ?? []), ...(graph.decorations ?? [])];
+  const lines = items.filter((item) => item.type === "arrow");
+  const layout = new Layout(design, new CanvasTransform(items, current));
 
-  const nodes = new Map(design.nodes);
-  for (const { node: drawn, appearance } of drawnNodes) {
-    const { node = drawn, box = appearance.box } = placed.get(drawn.id) ?? {};
-    const size = { width: Math.ceil(box.width), height: Math.ceil(box.height) };
-    const image = images.add(appearance.image);
-    nodes.set(node.id, { ...node, position: positionIn(node.parent, box), size, ...definedFields({ image }) });
+  // Only a connection needs a plain shape to be a node.
+  const connectedIds = new Set([...design.edges.values()].flatMap(({ source, target }) => [source, target]));
+  for (const { node, component } of built) {
+    if (isShape(node) && !connectedIds.has(node.id)) layout.nodes.delete(node.id);
+    else if (component.appearance) layout.addNode(design.nodes.get(node.id) ?? node, component.appearance);
+  }
+  for (const item of items) {
+    if (item.type !== "freehand") warnIfShortened(item.text, "textFieldLength", rows);
+    if (item.type !== "arrow" && !layout.ids.has(item.key)) layout.addShape(item);
   }
 
   const edges = new Map(design.edges);
-  for (const [id, { connection }] of links) {
-    const plain = edges.get(id);
-    if (plain === undefined) continue;
-    // Dashes that didn't make the call async are a style.
-    const keepsDashes =
-      connection.isDashed === true && !plain.drawnOnly && edgeSettingsOf(plain).mode !== "asynchronous";
-    const edge: DesignEdge = {
-      ...(keepsDashes && { dash: "dashed" }),
-      ...plain,
-      ...(connection.step !== undefined && { steps: [connection.step] }),
-    };
-    edges.set(id, edge);
-    if (connection.path === undefined) continue;
-    const standsFor = (key: string | undefined, end: string): boolean =>
-      [end, ...ancestorsOf(design, end)].includes(ids.get(key) ?? "");
-    const drawn = standsFor(connection.path.ends[0], edge.source) ? connection.path : reversePath(connection.path);
-    const [source, target] = drawn.ends.map((key) => placed.get(ids.get(key) ?? ""));
-    if (!source || !target || !standsFor(drawn.ends[0], edge.source) || !standsFor(drawn.ends[1], edge.target))
-      continue;
-    // An arrow to a group connects its members, but it's still one line.
-    const groupEnds = nonEmpty(
-      [source.node.id, target.node.id].filter((end) => end !== edge.source && end !== edge.target),
-    );
-    const path = { ...drawn, points: drawn.points.map((point) => scalePoint(point, scale)) };
-    edges.set(
-      id,
-      withoutDefaults({ ...edge, ...definedFields({ groupEnds }), ...followPath(path, source.box, target.box) }),
-    );
+  const linesByKey = keyBy(lines, ({ key }) => key);
+  const arrows = new Set(lines);
+  for (const [id, link] of links) {
+    const edge = edges.get(id);
+    const line = linesByKey.get(link.connection.lineKey ?? "");
+    if (edge === undefined || line === undefined) continue;
+    // A line that stands for several connections shows its label once.
+    const isFirst = arrows.delete(line);
+    edges.set(id, toDrawnEdge(edge, link, isFirst ? line : { ...line, text: "" }, design, layout));
   }
+  for (const line of arrows) layout.addAnnotation(line, toArrowAnnotation(line, layout));
 
-  const drawnIds = drawnNodes.map(({ node }) => node.id);
-  const settled = annotateLooseShapes({ ...design, nodes, edges }, drawnIds);
-  const annotations = new Map(settled.annotations);
-  const counts = new Map<string, number>();
-  const connectionKeys = new Set([...links.values()].map(({ connection }) => connection.key));
-  const toAnnotations = (decoration: Decoration): readonly Unplaced[] => {
-    if (decoration.type === "freehand") return [strokeAnnotation(decoration, scale)];
-    warnIfShortened(decoration.text, "textFieldLength", rows);
-    if (decoration.type === "arrow") {
-      const isConnection = decoration.connections.some((key) => connectionKeys.has(key));
-      return isConnection ? [] : arrowAnnotations(decoration, scale, (key) => ids.get(key));
-    }
-    if (decoration.type !== "image") return [boxAnnotation(decoration, scale)];
-    const image = images.add(decoration.image);
-    return image === undefined ? [] : [{ ...boxAnnotation(decoration, scale), image }];
-  };
-  // Arrows come last, because they attach to the others.
-  for (const decoration of decorations.toSorted((a, b) => Number(a.type === "arrow") - Number(b.type === "arrow"))) {
-    for (const annotation of toAnnotations(decoration)) {
-      const id = nextId(design, `${annotation.type}-${addTo(counts, annotation.type, 1)}`);
-      const parent = ids.get(decoration.parent);
-      const position = positionIn(parent, annotation.position);
-      annotations.set(id, { ...annotation, id, position, ...definedFields({ parent }) });
-      if (annotation.size !== undefined) ids.set(decoration.key, id);
-    }
-  }
-  const kept: readonly Annotation[] = rows.limit([...annotations.values()], limits.annotations, "annotations");
+  const { images, nodes } = layout;
   if (images.rejected.size > 0) {
     const count = formatQuantity(images.rejected.size, "embedded image");
     const total = formatImageSize(limits.imagesBytes);
     rows.warn({ message: `Can't show ${count}. A design takes up to ${total} of PNG or JPEG images.` });
   }
-  return { ...settled, annotations: keyBy(kept, ({ id }) => id), images: images.design.images };
+  const all = [...design.annotations.values(), ...layout.annotations];
+  const annotations = keyBy(rows.limit(all, limits.annotations, "annotations"), ({ id }) => id);
+  return { ...design, nodes, edges, annotations, images: images.design.images };
 }
 
-function withoutDefaults({ line, ...edge }: DesignEdge): DesignEdge {
-  return line === undefined || line === "elbow" ? edge : { ...edge, line };
+function toDrawnEdge(
+  edge: DesignEdge,
+  { connection }: Link,
+  line: DrawnLine,
+  design: Design,
+  placed: Placed,
+): DesignEdge {
+  const { step } = connection;
+  const { dash, ...drawn } = alongLine({ ...edge, ...(step !== undefined && { steps: [step] }) }, line, design, placed);
+  // Dashes that made the call async follow its mode.
+  const showsMode = dash === "dashed" && !edge.drawnOnly && edgeSettingsOf(edge).mode === "asynchronous";
+  return { ...drawn, ...(!showsMode && definedFields({ dash })) };
 }
 
-/** Returns each node's box by ID. Groups precede their members in `nodes`. */
-function placeNodes(
-  nodes: readonly DrawnNode[],
-  artwork: readonly Content[],
-  scale: number,
-): ReadonlyMap<string, Placed> {
-  const placed = new Map(nodes.map((each) => [each.node.id, { ...fitNode(each, scale), drawn: each.appearance.box }]));
-  const growParent = ({ parent: parentId, box, drawn }: Content): void => {
-    const parent = placed.get(parentId ?? "");
-    // An icon that was drawn on a border stays there.
-    if (parent === undefined || !containsBox(parent.drawn, drawn)) return;
-    const title = { ...parent.box, width: minContainerWidth(parent.node), height: titleHeight };
-    if (overlaps(title, box)) parent.box = boundingBoxOf([parent.box, { ...box, y: box.y - titleHeight }]);
-    if (!containsBox(parent.box, box)) parent.box = boundingBoxOf([parent.box, expandBox(box, containerMargin)]);
-  };
-  for (const each of artwork) growParent(each);
-  for (const { node, box, drawn } of [...placed.values()].reverse()) growParent({ parent: node.parent, box, drawn });
-  return placed;
-}
+/** Collects the nodes and annotations of a drawing. Add a group or a component before what's in it. */
+class Layout implements Placed {
+  readonly canvas: CanvasTransform;
+  readonly ids = new Map<string | undefined, string>();
+  readonly boxes = new Map<string | undefined, Box>();
+  readonly nodes: Map<string, DesignNode>;
+  readonly annotations: Annotation[] = [];
+  readonly images: ImageStore;
+  readonly #design: Design;
+  readonly #counts = new Map<string, number>();
 
-/** Returns the point of the scaled drawing that becomes the canvas's origin. */
-function findOrigin(current: Design, items: readonly { readonly box: Box }[], scale: number): Position {
-  const corner = scaleBox(boundingBoxOf(items.map(({ box }) => box)), scale);
-  const isEmpty = current.nodes.size + current.annotations.size === 0;
-  const { bounds } = sceneOf(current, kindDirectory.isContainer);
-  return offsetBetween(isEmpty ? zeroPoint : { x: rightOf(bounds) + columnGap, y: bounds.y }, corner);
+  constructor(design: Design, canvas: CanvasTransform) {
+    this.canvas = canvas;
+    this.nodes = new Map(design.nodes);
+    this.images = new ImageStore(design);
+    this.#design = design;
+  }
+
+  addNode(node: DesignNode, appearance: DrawnAppearance): void {
+    const { key, collapsedBox } = appearance;
+    const box = this.canvas.box(appearance.box);
+    this.nodes.set(node.id, {
+      ...withAppearance(node, appearance, this.images.add(appearance.image), this.canvas),
+      position: this.#positionIn(node.parent, collapsedBox ? this.canvas.point(collapsedBox) : box),
+      size: { width: box.width, height: box.height },
+      ...(collapsedBox && { collapsed: true }),
+    });
+    this.ids.set(key, node.id);
+    this.boxes.set(node.id, box);
+  }
+
+  addShape(item: Exclude<Decoration, DrawnLine>): void {
+    if (item.type === "freehand") {
+      this.addAnnotation(item, toStrokeAnnotation(item, this.canvas));
+      return;
+    }
+    const annotation = toBoxAnnotation(item, this.images.add(item.image), this.canvas);
+    if (annotation === null) return;
+    const box = this.canvas.box(item.box);
+    const id = this.addAnnotation(item, { ...annotation, size: { width: box.width, height: box.height } });
+    this.ids.set(item.key, id);
+    this.boxes.set(id, box);
+  }
+
+  /** Returns the annotation's ID. */
+  addAnnotation(item: Decoration, annotation: Unplaced): string {
+    const id = nextId(this.#design, `${annotation.type}-${addTo(this.#counts, annotation.type, 1)}`);
+    const owner = this.#nodeOf(item.pieceOf) ?? this.#nodeOf(item.parent);
+    const position = this.#positionIn(owner?.id, this.canvas.point(item.box));
+    const anchor = owner && (kindDirectory.isContainer(owner.kind) ? { parent: owner.id } : { pinnedTo: owner.id });
+    this.annotations.push({ id, ...annotation, position, ...anchor });
+    return id;
+  }
+
+  #nodeOf(key: string | undefined): DesignNode | undefined {
+    return this.nodes.get(this.ids.get(key) ?? "");
+  }
+
+  #positionIn(id: string | undefined, point: Position): Position {
+    return offsetBetween(this.boxes.get(id) ?? zeroPoint, point);
+  }
 }
 
 /** Adds images to a design for as long as they fit its limits. */

@@ -2,7 +2,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { listsFields, splitLabel } from "./split-label.ts";
 import { namesDataStore, namesGroup, roleOfName } from "./type-clues.ts";
-import { absorb, isDrawn, type Visual } from "./visual.ts";
+import { addPiece, isDrawn, type Visual } from "./visual.ts";
 
 const schemaTitle = /(?:^|\s)(?:tables|schemas?|collections|entities|data model)$/i;
 const componentNoun =
@@ -18,10 +18,10 @@ function canBeTable(visual: Visual): boolean {
 const isTable = (visual: Visual): boolean => listsFields(visual.label) && canBeTable(visual);
 const isStore = ({ icon, label }: Visual): boolean => namesDataStore(icon ?? splitLabel(label).name);
 
-/** Makes a frame of tables, or a set of related tables, one data store. Tables that nothing uses become a note. */
-export function mergeTables(visuals: readonly Visual[], neighbors: ReadonlyMap<Visual, ReadonlySet<Visual>>): void {
+/** Reads a frame of tables, or a set of related tables, as one data store, unless nothing uses them. */
+export function markTables(visuals: readonly Visual[], neighbors: ReadonlyMap<Visual, ReadonlySet<Visual>>): void {
   for (const frame of visuals.filter((visual) => isDrawn(visual, "group") && !namesGroup(visual.label))) {
-    const inside = frame.children.filter(({ absorbedBy, label }) => absorbedBy === undefined && label !== "");
+    const inside = frame.children.filter(({ pieceOf, label }) => pieceOf === undefined && label !== "");
     const shapes = inside.filter(({ role }) => role !== "text" && role !== "note");
     // Tables call nothing, so arrows among shapes without fields mean that they're components.
     const areTables = shapes.every(
@@ -32,14 +32,13 @@ export function mergeTables(visuals: readonly Visual[], neighbors: ReadonlyMap<V
     if (shapes.length === 0 || !areTables || !(isStore(frame) || (hasSchema && !componentNoun.test(frame.label))))
       continue;
     if (frame.label === "" || listsFields(frame.label)) frame.label = `Database\n\n${frame.label}`.trim();
-    merge(frame, inside);
-    for (const { label } of inside) frame.label += `\n\n${label}`;
+    addTables(frame, inside);
     frame.role = frame.isConnected || !hasSchema ? "component" : "note";
   }
   const tables = new Set(visuals.filter((visual) => visual.role === "component" && isTable(visual)));
   const neighborsOf = (visual: Visual) => [...(neighbors.get(visual) ?? [])];
   for (const first of tables) {
-    if (first.absorbedBy !== undefined) continue;
+    if (first.pieceOf !== undefined) continue;
     const related = [...reachableFrom([first], (table) => neighborsOf(table).filter((one) => tables.has(one)))];
     const users = related.flatMap(neighborsOf).filter((one) => !tables.has(one) && one.role !== "text");
     // Fields next to a queue describe a message.
@@ -47,7 +46,7 @@ export function mergeTables(visuals: readonly Visual[], neighbors: ReadonlyMap<V
     const store = users.find((one) => isDrawn(one, "component") && isStore(one)) ?? first;
     // The empty line keeps the fields out of the name.
     if (store === first) first.label = first.label.replace(/(?<=\w)(?:\n+| ?(?=[([{]))/, "\n\n");
-    merge(
+    addTables(
       store,
       related.filter((table) => table !== store),
     );
@@ -55,7 +54,7 @@ export function mergeTables(visuals: readonly Visual[], neighbors: ReadonlyMap<V
   }
 }
 
-function merge(store: Visual, tables: readonly Visual[]): void {
+function addTables(store: Visual, tables: readonly Visual[]): void {
   store.icon ??= "database";
-  for (const table of tables) absorb(store, table);
+  for (const table of tables) addPiece(store, table);
 }

@@ -1,0 +1,51 @@
+import { keyBy } from "#src/core/util/collections.ts";
+import type { Decoration, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
+import { drawLine } from "./draw-line.ts";
+import { drawShape, drawStroke } from "./draw-shape.ts";
+import type { Drawing } from "./drawing.ts";
+import { type Visual, wholeOf } from "./visual.ts";
+
+interface DrawnPage {
+  /** How each component and group looks. */
+  readonly appearances: ReadonlyMap<Visual, DrawnAppearance>;
+  /** Everything else. */
+  readonly decorations: readonly Decoration[];
+}
+
+/**
+ * Returns everything that a page shows. The interpretation decides only which items move together.
+ * @param visuals one for each shape
+ * @param items the components and groups
+ */
+export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: ReadonlySet<Visual>): DrawnPage {
+  const visualsByShape = keyBy(visuals, ({ shape }) => shape);
+  const appearances = new Map<Visual, DrawnAppearance>();
+  const decorations: Decoration[] = [];
+  let zIndex = 0;
+  const inFront = <Item extends DrawnAppearance | DrawnStroke>(item: Item): Item => {
+    zIndex += 1;
+    return { ...item, look: { ...item.look, zIndex } };
+  };
+  for (const shape of drawing.shapes) {
+    const visual = visualsByShape.get(shape);
+    if (visual === undefined) continue;
+    const { appearance, extras } = drawShape(shape, visual.role === "group");
+    const parent = groupOf(visual, items)?.shape.key;
+    const own = inFront({ ...appearance, parent });
+    if (items.has(visual)) appearances.set(visual, own);
+    // A pinned piece is in front of its component, so one that's behind it can't be pinned.
+    const pieceOf = appearances.get(wholeOf(visual))?.key;
+    if (!items.has(visual)) decorations.push({ ...own, pieceOf });
+    for (const extra of extras) decorations.push(inFront({ ...extra, parent, pieceOf }));
+  }
+  for (const stroke of drawing.strokes ?? []) decorations.push(inFront(drawStroke(stroke)));
+  const shapesByKey = keyBy(drawing.shapes, ({ key }) => key);
+  for (const line of drawing.lines) decorations.push(...drawLine(line, shapesByKey));
+  return { appearances, decorations };
+}
+
+function groupOf({ parent }: Visual, items: ReadonlySet<Visual>): Visual | undefined {
+  let group = parent;
+  while (group !== undefined && !items.has(group)) group = group.parent;
+  return group;
+}

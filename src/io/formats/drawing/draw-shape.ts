@@ -1,0 +1,98 @@
+import { type Box, bottomRightOf, boxAround, centerOf, pointBox } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
+import { definedFields, filterKeys } from "#src/core/util/collections.ts";
+import type { BoxLook, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
+import { findIconId } from "../../logos/find-icon-id.ts";
+import type { Shape, Stroke } from "./drawing.ts";
+
+interface DrawnShape {
+  readonly appearance: DrawnAppearance;
+  /** What the shape's own item can't show, from back to front. It's in front of that item. */
+  readonly extras: readonly (DrawnAppearance | DrawnStroke)[];
+}
+
+const unpainted: BoxLook = { fillColor: "none", strokeColor: "none" };
+
+/**
+ * Returns how a shape looks, whatever it means.
+ * @param isGroup true for a group, whose own item can't be an icon
+ */
+export function drawShape(shape: Shape, isGroup = false): DrawnShape {
+  const whole = appearanceOf(shape);
+  const { key, text, look } = whole;
+  const strokes = strokesOf(shape).map(drawStroke);
+  const parts = (shape.parts ?? []).flatMap((part) => drawShape(part).appearance);
+  const onlyText: DrawnAppearance = {
+    ...whole,
+    type: "text",
+    look: { ...look, ...unpainted },
+    isIcon: false,
+    iconId: undefined,
+    image: undefined,
+  };
+  const hasArtwork = whole.isIcon && (whole.iconId ?? whole.image) !== undefined;
+  const body = strokes.length > 0 || shape.isInvisible === true || (isGroup && hasArtwork) ? onlyText : whole;
+  const extras = [...(isGroup && hasArtwork ? [{ ...whole, key: `${key}:icon`, text: "" }] : []), ...strokes, ...parts];
+  // An icon's name is always outside it.
+  const isTextCovered = text !== "" && shape.labelSide === undefined && (extras.length > 0 || whole.isIcon);
+  if (!isTextCovered) return { appearance: body, extras };
+  return { appearance: { ...body, text: "" }, extras: [...extras, { ...onlyText, key: `${key}:text` }] };
+}
+
+function appearanceOf(shape: Shape): DrawnAppearance {
+  const { key, form, box, label, text = label, labelSide, image, link, collapsedBox, fontSize } = shape;
+  const isStencil = form === "icon" && image === undefined && shape.artwork === undefined;
+  const iconId = shape.iconId ?? (isStencil ? (findIconId(label) ?? undefined) : undefined);
+  const isCylinder = isStencil && iconId === undefined && shape.icon === "database";
+  const look = { ...(shape.isUnfilled && { fillColor: "none" }), ...lookOf(shape), fontSize };
+  const isWritten = form === "text" || form === "note";
+  // A stencil without artwork shows its text inside a plain outline, if that's where it is.
+  const canBeIcon = !isCylinder && ((iconId ?? image ?? labelSide) !== undefined || text === "");
+  return {
+    key,
+    type: isWritten ? form : image === undefined ? "shape" : "image",
+    box,
+    text,
+    look: {
+      ...(form === "text" && unpainted),
+      ...(isWritten ? { align: "left", verticalAlign: "top" } : { align: "center", verticalAlign: "middle" }),
+      ...look,
+    },
+    outline: isCylinder ? "cylinder" : (shape.appearance?.shape ?? "rectangle"),
+    isIcon: form === "icon" && shape.artwork === undefined && canBeIcon,
+    ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide }),
+  };
+}
+
+function lookOf({ appearance }: Pick<Shape, "appearance">): BoxLook {
+  const isLookKey = (key: string): boolean => key === "color" || (key in boxStyleFields && key !== "textSize");
+  return definedFields(filterKeys({ ...appearance }, isLookKey));
+}
+
+export function drawStroke(stroke: Stroke): DrawnStroke {
+  const { key, points, color, width } = stroke;
+  const { fillColor, strokeColor } = lookOf(stroke);
+  const box = boundingBoxOf(points.map(pointBox));
+  return { type: "freehand", key, box, points, width, look: definedFields({ color, fillColor, strokeColor }) };
+}
+
+/** The diameter of the dot that joins lines, in pixels. */
+const dotSize = 6;
+
+function strokesOf(shape: Shape): readonly Stroke[] {
+  const { key, form, artwork = [], appearance = {} } = shape;
+  if (form !== "junction") return artwork;
+  const box = visibleBoxOf(shape);
+  const points = [{ x: box.x, y: box.y }, bottomRightOf(box)];
+  const width = box.width + box.height === 0 ? dotSize : appearance.strokeWidth;
+  return [{ key, points, width, color: appearance.color, appearance: { ...appearance, fillColor: "none" } }];
+}
+
+/** A junction is a rule along the middle of its box, or a dot at its center. */
+export function visibleBoxOf({ form, box }: Shape): Box {
+  if (form !== "junction") return box;
+  const width = box.width > box.height ? box.width : 0;
+  const height = box.height > box.width ? box.height : 0;
+  return boxAround(centerOf(box), { width, height });
+}
