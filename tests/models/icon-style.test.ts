@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-styles.ts";
+import { resizeItem } from "#src/analysis/editing/drawing/resize-item.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
@@ -16,6 +17,7 @@ import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
+import { graphOf, importGraph } from "#tests/support/io/import-graph.ts";
 import { awsStore, fiveComponents } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { solve } from "#tests/support/solved-state.ts";
@@ -168,4 +170,20 @@ test("an empty design keeps its style for its first component, and undo restores
   const icons = asIcons(empty);
   expect([...editText(icons, "api").design.nodes.values()]).toMatchObject([{ cardStyle: "icon" }]);
   expect(applyChange(icons, invertChange(diffDesigns(empty, icons)))).toEqual(empty);
+});
+
+test("components that an import adds follow the design's style", () => {
+  const icons = asIcons(fiveComponents.open());
+  const { design } = importGraph(graphOf({ search: {} }), {}, icons);
+  const added = [...design.nodes.values()].filter(({ id }) => !icons.nodes.has(id));
+  expect(added).toMatchObject([{ cardStyle: "icon", size: iconCardSize }]);
+});
+
+test("an imported icon can stay small, and loses its exact look as a card", () => {
+  const node = { id: "a", kind: "service", cardStyle: "icon", nameSide: "none", position: { x: 0, y: 0 } } as const;
+  const design = { ...emptyDesign(), nodes: indexById([{ ...node, textColor: "#ff0000" }]) };
+  const size = { width: 32, height: 32 };
+  expect(valueOrNull(resizeItem(design, { id: "a", size }))?.nodes.get("a")?.size).toEqual(size);
+  const card = valueOrNull(setDesignCardStyle(design, { cardStyle: "card" }))?.nodes.get("a");
+  expect(Object.keys(card ?? {})).toEqual(["id", "kind", "position"]);
 });

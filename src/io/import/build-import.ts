@@ -5,11 +5,13 @@ import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
 import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits, overLimit } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { inDesignStyle } from "#src/core/design/style/card-style.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -150,6 +152,7 @@ export function buildImport(
     });
     return collapsed.ok ? collapsed.value : collapseGroups(open);
   };
+  if (current !== undefined) design = withNewNodesInStyle(design, current);
   design = keepsLayout ? collapse(withLayout(design)) : withLayout(collapse(design));
   const preview = describeImport(design, current, components, links, rows);
   return succeed({
@@ -161,6 +164,13 @@ export function buildImport(
       ...definedFields({ coverage, collapseOffer }),
     },
   });
+}
+
+function withNewNodesInStyle(design: Design, current: Design): Design {
+  const nodes = mapRecords(design.nodes, (node) =>
+    current.nodes.has(node.id) ? node : inDesignStyle(current, node, kindDirectory.isContainer),
+  );
+  return { ...design, nodes };
 }
 
 /** Returns the measurements to apply, by node ID. The user can decline those of an existing component. */

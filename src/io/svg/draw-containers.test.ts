@@ -65,7 +65,7 @@ test("a title has 10 px in an 800 px column, and ends above the members", () => 
 test.each<[Partial<DesignNode>, readonly string[]]>([
   [{}, ["Cache", "Multiple instances"]],
   [{ cardStyle: "icon" }, []],
-  [{ cardStyle: "icon", icon: "none" }, ["Cache"]],
+  [{ cardStyle: "icon", icon: "none" }, []],
   [{ outline: "ellipse" }, []],
 ])("the legend for a cache with %j lists %j", (style, labels) => {
   const cache = { id: "cache", kind: "cache", name: "Redis", settings: { instances: 3 }, position: { x: 0, y: 0 } };

@@ -79,15 +79,18 @@ function meaningfulStrokes(edges: readonly DrawnEdge[]): readonly string[] {
   return explained.map(({ edge, strokeStyle }) => edge.dash ?? strokeStyle).filter((pattern) => !borrowed.has(pattern));
 }
 
-/** Returns the categories whose shapes a component shows. A bare logo or an imported outline replaces the shape. */
-function drawnCategories({ node, card, logo, group }: DrawnCard): readonly CardCategory[] {
+/** Returns the categories whose shapes a component shows. The icon style and an imported outline replace the shape. */
+function drawnCategories({ node, card, group }: DrawnCard): readonly CardCategory[] {
   if (group !== undefined) return [card.category, ...group.contents.map(({ category }) => category)];
-  const isReplaced = node.outline !== undefined || (node.cardStyle === "icon" && logo !== null);
-  return isReplaced ? [] : [card.category];
+  return isPlainCard(node) ? [card.category] : [];
+}
+
+function isPlainCard({ cardStyle, outline }: DrawnCard["node"]): boolean {
+  return cardStyle !== "icon" && outline === undefined;
 }
 
 function isStacked({ node, card, group }: DrawnCard): boolean {
-  const isCard = group !== undefined || (node.cardStyle !== "icon" && node.outline === undefined);
+  const isCard = group !== undefined || isPlainCard(node);
   return isCard && card.state !== "down" && !card.isAnalyzed && sheetCount(card.machineCount) > 0;
 }
 

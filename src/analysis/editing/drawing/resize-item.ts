@@ -21,9 +21,14 @@ import { lastInteger } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
+/** An outline or an imported icon has no card around it, so its text needs no space in its box. */
+function hasExactBox(item: DesignNode | Annotation): boolean {
+  return "outline" in item || item.nameSide !== undefined;
+}
+
 /** A card's minimum leaves space for its metrics. */
 export function minSizeOf(item: DesignNode | Annotation): Size {
-  if (item.fontSize !== undefined || "outline" in item) return { width: 4, height: 4 };
+  if (hasExactBox(item) || item.fontSize !== undefined) return { width: 4, height: 4 };
   if (item.shape !== undefined) return { width: 24, height: 24 };
   return "type" in item ? { width: 48, height: 20 } : { width: 120, height: nodeSize.height };
 }
@@ -51,7 +56,7 @@ export const resizeItem: Command<ResizeItemArgs> = (design, args) => {
   const size = { width: Math.max(min.width, args.size.width), height: Math.max(min.height, args.size.height) };
   if ("type" in item) return resizeContainer(design, { ...args, size });
   if (kinds.isContainer(item.kind)) return resizeAndAdopt(design, { ...args, size, kinds });
-  if (!isShape(item) && item.outline === undefined)
+  if (!isShape(item) && !hasExactBox(item))
     size.height = Math.max(size.height, cardHeightFor(item.description, size.width));
 
   const before = item.size ?? nodeSize;
@@ -93,6 +98,7 @@ export const setDescription: Command<{ readonly id: string; readonly text: strin
   const described = setNodeField(design, id, "description", nonBlank(text));
   if (!described.ok || node === undefined) return described;
   if (isShape(node) || node.outline !== undefined) return growShape(described.value, { ...node, description: text });
+  if (hasExactBox(node)) return described;
   const { width, height } = node.size ?? nodeSize;
   if (node.cardStyle === "icon") {
     const growth = descriptionHeightAt(nonBlank(text), width) - descriptionHeightAt(node.description, width);

@@ -36,10 +36,11 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
     if (!selected.has(item.id)) return item;
     let styled = item;
     for (const key of styleKeysOf(item, kinds.isContainer)) {
+      if (!(key in style)) continue;
       const value = style[key] ?? undefined;
-      if (key in style && isOverridden(item, key)) styled = withoutOverride(styled, key);
-      if (key in style && value !== styleValueOf(item, key))
-        styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
+      const isChanged = value !== styleValueOf(item, key);
+      if (isOverridden(item, key) || (isChanged && key === "cardStyle")) styled = withoutOverride(styled, key);
+      if (isChanged) styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
     }
     const isReshaped = styleValueOf(styled, "line") !== styleValueOf(item, "line");
     return isReshaped ? withField(styled, "course" as keyof Item, undefined as Item[keyof Item]) : styled;
@@ -53,7 +54,7 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
   });
 };
 
-/** A card or an icon has no use for the look of the outline that it replaces. */
+/** A card or an icon has no use for the look of the imported shape that it replaces. */
 const outlineFields: readonly string[] = ["outline", "textSize", "align", "dash", ...exactBoxKeys];
 
 function withoutOverride<Item extends StyledItem>(item: Item, key: StyleKey): Item {

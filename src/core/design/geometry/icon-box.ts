@@ -19,8 +19,8 @@ export const iconNameSize = 16;
 const nameGap = 4;
 /** Below its icon, a box has space for up to this much text. */
 const maxNameHeight = 50;
-/** A name wraps at this width, but never inside a word. */
-const nameWidth = { ems: 8, max: 208 } as const;
+/** A name wraps at this width, but never inside a word. It stretches to avoid a third line. */
+const nameWidth = { ems: 8, max: 208, stretch: 1.15 } as const;
 /** A stated font size comes with the author's line breaks, so only a whole paragraph wraps. */
 const statedWidthInEms = 30;
 
@@ -112,14 +112,15 @@ function wrapName(name: string, statedSize: number | undefined, usualSize: numbe
   const width = statedSize ? statedWidthInEms * fontSize : Math.min(nameWidth.ems * fontSize, nameWidth.max);
   const font = { size: fontSize, weight: 600 } as const;
   const wrap = (paragraph: string): readonly string[] => {
-    const wrapAt = (limit: number): readonly string[] =>
-      wrapParagraph(paragraph, font, () => limit, breakPolicies.atBlanks);
-    const words = wrapAt(width);
+    const wrapAt = (maxWidth: number): readonly string[] =>
+      wrapParagraph(paragraph, font, () => maxWidth, breakPolicies.atBlanks);
+    const limit = wrapAt(width).length > 2 ? nameWidth.stretch * width : width;
+    const words = wrapAt(limit);
     const isTooWide = words.some((line) => textWidth(line, fontSize, 600) > 1.5 * width);
     if (isTooWide) return wrapParagraph(paragraph, font, () => 1.5 * width);
     if (words.length === 1) return words;
     // The narrowest width with as many lines balances them, as in "Amazon" above "Route 53".
-    return wrapAt(lastInteger(0, Math.ceil(width), (limit) => wrapAt(limit).length > words.length) + 1);
+    return wrapAt(lastInteger(0, Math.ceil(limit), (narrower) => wrapAt(narrower).length > words.length) + 1);
   };
   const lines = name === "" ? [] : name.split("\n").flatMap(wrap);
   return { lines, fontSize, lineHeight: Math.round(fontSize * (fontSize < 24 ? 1.2 : 1.1)) };
