@@ -1,7 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
-import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
+import {
+  annotationTextHeight,
+  annotationTextWidth,
+  defaultAnnotationSize,
+} from "#src/core/design/geometry/annotation-text.ts";
 import {
   type Box,
   bottomOf,
@@ -73,7 +77,8 @@ export class NotePlanner {
   #noteOf({ text: rawText }: ParsedNote): Note["annotation"] {
     const text = rawText.slice(0, limits.textFieldLength);
     const note = { id: this.#draft.newId("note"), type: "note", text, colour: "yellow" } as const;
-    return { ...note, size: { width: nodeSize.width, height: annotationTextHeight(note, nodeSize.width) } };
+    const width = annotationTextWidth(note, nodeSize.width);
+    return { ...note, size: { width, height: annotationTextHeight(note, width) } };
   }
 
   #pin(annotation: Annotation, nodeId: string, position: Position): void {
@@ -104,7 +109,7 @@ export class NotePlanner {
     for (const { annotation, nodeId } of this.#later) {
       const box = nodeId === null ? undefined : boxes.get(nodeId);
       if (nodeId === null || box === undefined) {
-        const { width } = defaultAnnotationSize.note;
+        const width = annotationTextWidth(annotation, defaultAnnotationSize.note.width);
         const size = { width, height: annotationTextHeight(annotation, width) };
         const position = { x: Math.round(bounds.x), y: Math.round(y) };
         this.#draft.annotations.set(annotation.id, { ...annotation, size, position });

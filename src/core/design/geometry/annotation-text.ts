@@ -4,6 +4,7 @@ import type { Annotation } from "../document.ts";
 import { isShapeAnnotation } from "../style/shape-annotations.ts";
 import { type Box, type Size, zeroPoint } from "./box.ts";
 import { exactFont } from "./exact-text.ts";
+import { fitTextWidth, maxTextEms } from "./fit-text-width.ts";
 import { layoutText, type TextFont, type TextLayout, textFonts, wordCount } from "./layout-text.ts";
 
 export const annotationPadding = {
@@ -24,9 +25,6 @@ export const defaultAnnotationSize = {
   image: { width: 320, height: 200 },
 } as const;
 
-/** The width at which text that fits its content wraps, in ems. */
-export const maxTextEms = 36;
-
 export function annotationFontOf({ textSize = "small", shows, fontSize, bold = false }: Annotation): TextFont {
   if (fontSize !== undefined) return { size: fontSize, lineHeight: exactFont.lineHeight * fontSize, isBold: bold };
   return { ...textFonts[textSize], stepScale: shows === "steps" ? 1 : undefined };
@@ -46,6 +44,19 @@ function layOutAt(annotation: Annotation, width: number, font = annotationFontOf
   return layoutText(text, font, width - left - right);
 }
 
+/** Returns true for a note or text that the user hasn't resized. The editor stores the default size for a new one. */
+function growsWider({ type, shape, fontSize, size }: Annotation): boolean {
+  if ((type !== "note" && type !== "text") || (shape ?? fontSize) !== undefined) return false;
+  const { width, height } = defaultAnnotationSize[type];
+  return size === undefined || (size.width === width && size.height === height);
+}
+
+/** Returns the width that a note or text annotation needs for its tables, headings, and longest word. */
+export function annotationTextWidth(annotation: Annotation, minWidth: number): number {
+  const { left, right } = annotationPadding[annotation.type];
+  return left + right + fitTextWidth(annotation.text ?? "", annotationFontOf(annotation), minWidth - left - right);
+}
+
 /** Returns the height that a note or text annotation needs for its text. */
 export function annotationTextHeight(annotation: Annotation, width: number): number {
   return paddedHeight(annotation, layOutAt(annotation, width));
@@ -63,20 +74,23 @@ interface Measured {
 const measure = memoize((annotation: Annotation): Measured => {
   if (fitsContent(annotation)) {
     const font = annotationFontOf(annotation);
-    const layout = layoutText(annotation.text || " ", font, maxTextEms * font.size, true);
+    const text = annotation.text || " ";
+    const layout = layoutText(text, font, fitTextWidth(text, font, maxTextEms * font.size), true);
     return {
       layout,
       size: { width: Math.ceil(Math.max(font.size, layout.width)), height: Math.ceil(layout.height) },
     };
   }
-  const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
+  const stored = annotation.size ?? defaultAnnotationSize[annotation.type];
+  const { height } = stored;
+  const width = growsWider(annotation) ? annotationTextWidth(annotation, stored.width) : stored.width;
   const layout = layOutAt(annotation, width);
   // A shape shrinks its text instead of growing.
   const minHeight = isShapeAnnotation(annotation) ? 0 : paddedHeight(annotation, layout);
   return { layout, size: { width, height: Math.max(height, minHeight) } };
 });
 
-/** Returns the size of the content, or else the set or default size with the height increased to fit the text. */
+/** Returns the size of the content, or else the set or default size increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {
   // Text with a stated font size overflows.
   if (annotation.fontSize !== undefined) return annotation.size ?? defaultAnnotationSize[annotation.type];

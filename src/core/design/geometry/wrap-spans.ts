@@ -1,7 +1,7 @@
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { type Span, textOf } from "../text/markdown.ts";
 import { safetyFactor, textWidth } from "./text-width.ts";
-import { breakLines, isRightToLeft } from "./wrap-text.ts";
+import { breakLines, isRightToLeft, isWithinWord } from "./wrap-text.ts";
 
 /** A span within one line. Its width includes the safety factor of `textWidth`. */
 export interface Run extends Span {
@@ -12,6 +12,8 @@ export interface WrappedLine {
   readonly runs: readonly Run[];
   readonly width: number;
   readonly isRightToLeft: boolean;
+  /** True if the previous line has the start of this line's first word. */
+  readonly continuesWord?: boolean;
 }
 
 /** `scale` and `padding` are relative to the surrounding font size. Every family has a 0.6 em advance, or nearly. */
@@ -69,5 +71,5 @@ function wrapLine(spans: readonly Span[], size: number, maxWidth: number): reado
   if (single.width <= maxWidth) return [single];
   // Each word measures its whole line again, so the length limit bounds the time.
   const lines = breakLines(whole, (line, start) => line.length < 400 && measure(line, start).width <= maxWidth);
-  return lines.map(({ text, start }) => measure(text, start));
+  return lines.map(({ text, start }) => ({ ...measure(text, start), continuesWord: isWithinWord(whole, start) }));
 }

@@ -103,6 +103,12 @@ export function breakLines(
   return lines;
 }
 
+/** Returns true if a line that starts at an offset continues a word of the previous line. */
+export function isWithinWord(text: string, offset: number): boolean {
+  const around = offset === 0 ? " " : text.slice(offset - 1, offset + 1);
+  return !/[ \t]/.test(around) && !unspaced().test(around);
+}
+
 /** Splits text into unbreakable tokens, each with its trailing spaces. */
 function tokenize(text: string): readonly string[] {
   const pieces: string[] = [];

@@ -11,12 +11,8 @@ import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Annotation } from "#src/core/design/document.ts";
-import {
-  annotationFontOf,
-  fitsContent,
-  maxTextEms,
-  wholeTextScale,
-} from "#src/core/design/geometry/annotation-text.ts";
+import { annotationFontOf, fitsContent, wholeTextScale } from "#src/core/design/geometry/annotation-text.ts";
+import { maxTextEms } from "#src/core/design/geometry/fit-text-width.ts";
 import { hasLeaderLine, noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { shapeNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { isOutlinedShape } from "#src/core/design/style/shapes.ts";
