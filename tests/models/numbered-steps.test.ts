@@ -94,7 +94,7 @@ test("a new step goes last, and swaps places with its neighbor", () => {
   expect(numbersOf(moved)).toMatchObject({ "to-booking": "4", "to-orders": "5" });
 });
 
-test.each([0, 1.5, Number.NaN])("rejects the step number %d", (number) => {
+test.each([0, -1.5, Number.NaN])("rejects the step number %d", (number) => {
   expect(setEdgeSteps(numbered, { id: "to-lock", steps: [number] }).ok).toBe(false);
 });
 

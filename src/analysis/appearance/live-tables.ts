@@ -66,9 +66,7 @@ function legendLines(design: Design, catalog: Catalog, journeyId: string): reado
     return joinNonEmpty([`${step.number}.`, match?.branch && `**${match.branch}**`, escapeNote(text)], " ");
   });
   const title = hasJourney ? journeyLabel(design, journeyId) : "Steps";
-  // In Markdown, only a list that starts at 1 can directly follow a paragraph.
-  const gap = (drawn[0]?.number ?? 1) !== 1 ? [""] : [];
-  return [`**${escapeNote(title)}**`, ...gap, ...rows];
+  return [`**${escapeNote(title)}**`, ...rows];
 }
 
 type Row = readonly [markdown: string, detail: string];

@@ -1,6 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { alignFractions, type ExactText, exactFont } from "#src/core/design/geometry/exact-text.ts";
-import type { TextLayout, TextLine, TextPanel } from "#src/core/design/geometry/layout-text.ts";
+import { stepGap, type TextLayout, type TextLine, type TextPanel } from "#src/core/design/geometry/layout-text.ts";
 import { safetyFactor } from "#src/core/design/geometry/text-width.ts";
 import { codeFont, type Run } from "#src/core/design/geometry/wrap-spans.ts";
 import { isRightToLeft as isRightToLeftText } from "#src/core/design/geometry/wrap-text.ts";
@@ -76,7 +76,7 @@ function lineMarks(line: TextLine, area: Box, options: TextOptions, palette: Dia
     const outward = isRightToLeft ? 1 : -1;
     if (stepScale)
       return stepMarks(
-        { x: edge + outward * (indent - 11 * stepScale), y: middle },
+        { x: edge + (outward * (indent + stepGap)) / 2, y: middle },
         marker.slice(0, -1),
         palette,
         stepScale,

@@ -1,8 +1,9 @@
 import { maxOf, sum } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { StyleValue } from "../style/style.ts";
-import { type Block, type ListItem, parseNote, type Span, type TableBlock } from "../text/markdown.ts";
+import { type Block, type ListItem, parseNote, parseStepList, type Span, type TableBlock } from "../text/markdown.ts";
 import { type Box, rightOf } from "./box.ts";
+import { stepSize } from "./label-shapes.ts";
 import { textWidth } from "./text-width.ts";
 import { type WrappedLine, wrapSpans } from "./wrap-spans.ts";
 
@@ -65,7 +66,8 @@ const headingScales: readonly number[] = [1, 1.875, 1.375, 1.125];
 /** Positions Markdown text from the top left corner. Alignment is left to drawing, because it doesn't change the size. */
 export function layoutText(markdown: string, font: TextFont, width: number, fitsContent = false): TextLayout {
   const layout: TextLayout = { lines: [], panels: [], width: 0, height: 0 };
-  if (markdown !== "") addBlocks(layout, parseNote(markdown), { font, indent: 0, width, fitsContent });
+  const parse = font.stepScale ? parseStepList : parseNote;
+  if (markdown !== "") addBlocks(layout, parse(markdown), { font, indent: 0, width, fitsContent });
   return layout;
 }
 
@@ -117,9 +119,14 @@ function addLines(
   return maxOf(lines, (line) => line.width);
 }
 
+/** The space between the widest step badge of a list and its text. */
+export const stepGap = 10;
+
 function addList(layout: TextLayout, items: readonly ListItem[], column: Column): void {
   const { size, stepScale } = column.font;
-  const inset = stepScale ? 10 + 22 * stepScale : maxOf(items, ({ marker }) => textWidth(marker, size)) + 0.8 * size;
+  const inset = maxOf(items, ({ marker }) =>
+    stepScale ? stepSize(marker.slice(0, -1), stepScale).width + stepGap : textWidth(marker, size) + 0.8 * size,
+  );
   const inner = { ...column, indent: column.indent + inset, width: column.width - inset };
   for (const { marker, blocks } of items) {
     if (stepScale) layout.height += 8 * stepScale;

@@ -1,6 +1,7 @@
 import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens } from "marked";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import type { StyleValue } from "../style/style.ts";
+import { parseStep } from "./parse-step.ts";
 
 /** Text in one style. It's never markup. */
 export interface Span {
@@ -83,6 +84,23 @@ export function parseNote(source: string): readonly Block[] {
     source.split(/[*_[]/).length > maxNestable ||
     lines.some((line) => line.split(/[*_`[\\<]/).length > maxDelimiters);
   return isPlain ? [{ type: "paragraph", spans: [{ text: source }] }] : parseMarkdown(source);
+}
+
+/** Parses a title and a list of steps. Markdown's own lists can't have markers such as "2b.". */
+export function parseStepList(source: string): readonly Block[] {
+  const blocks: Block[] = [];
+  let items: ListItem[] = [];
+  for (const line of source.split("\n")) {
+    const [, step = "", text = ""] = /^(\S+)\. (.*)$/s.exec(line) ?? [];
+    if (parseStep(step) === undefined) {
+      blocks.push(...parseNote(line));
+      items = [];
+    } else {
+      if (items.length === 0) blocks.push({ type: "list", ordered: true, items });
+      items.push({ marker: `${step}.`, blocks: parseNote(text) });
+    }
+  }
+  return blocks;
 }
 
 const blank: Block = { type: "blank", spans: [] };

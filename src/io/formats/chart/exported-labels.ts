@@ -3,6 +3,7 @@ import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
+import { parseStep } from "#src/core/design/text/parse-step.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
@@ -38,10 +39,11 @@ export function splitExportedLabel(label: string): ExportedLabel {
   };
 }
 
-/** Takes the step numbers out of an exported label, such as "(2, 5) Read cart". */
+/** Takes the step numbers out of an exported label, such as "(2b, 5) Read cart". */
 export function splitStepNumbers(text: string): Pick<ChartConnection, "label" | "steps"> {
-  const [, numbers, label = ""] = /^\(((?:[1-9]\d{0,3}, ){0,99}[1-9]\d{0,3})\)(?: (.*))?$/s.exec(text) ?? [];
-  return numbers === undefined ? { label: text } : { label, steps: numbers.split(", ").map(Number) };
+  const [, list = "", label = ""] = /^\(([^()]{1,800})\)(?: (.*))?$/s.exec(text) ?? [];
+  const steps = list.split(", ").map(parseStep);
+  return steps.every((step) => step !== undefined) ? { label, steps } : { label: text };
 }
 
 /** Counts in a caption that aren't part of a component's size. */
