@@ -1,10 +1,11 @@
 import { Suspense } from "react";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { useCanvas } from "./canvas-context.ts";
 import { widthKeySlice } from "./edges/sync-line-traffic.ts";
+import { resizeBlocker } from "./nodes/size-actions.ts";
 import { useMarkedChanges } from "./use-marked-changes.ts";
 
 const Dots = lazyComponent(async () => (await import("./playback-dots.tsx")).PlaybackDots, FailedOverlay);
@@ -28,6 +29,19 @@ const WidthKey = lazyComponent(
   async () => (await import("./edges/width-key.tsx")).WidthKey,
   () => null,
 );
+
+const SelectionResizer = lazyComponent(
+  async () => (await import("./nodes/selection-resizer.tsx")).SelectionResizer,
+  () => null,
+);
+
+export function SelectionResizerHost() {
+  const session = useSessionCommands();
+  const isShown = useSession(
+    ({ selectedNodes, tool }) => selectedNodes.size > 1 && tool === "select" && resizeBlocker(session) === null,
+  );
+  return <Suspense>{isShown && <SelectionResizer />}</Suspense>;
+}
 
 export function WidthKeyHost() {
   const hasKey = useUi(widthKeySlice, (entries) => entries.length > 0);

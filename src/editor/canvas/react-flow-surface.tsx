@@ -46,7 +46,7 @@ import { dropOnDatabase } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { RatePrompt } from "./keyboard/rate-prompt.tsx";
-import { ComparisonHost, RateEditorHost, WidthKeyHost } from "./lazy-overlays.tsx";
+import { ComparisonHost, RateEditorHost, SelectionResizerHost, WidthKeyHost } from "./lazy-overlays.tsx";
 import { SelectedName } from "./node-views/selected-name.tsx";
 import { AnnotationNode } from "./nodes/annotation-node.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
@@ -141,6 +141,7 @@ const layers = (
     <ReparentFlash />
     <CallOrder />
     <SelectedName />
+    <SelectionResizerHost />
     <RatePrompt />
     <RateEditorHost />
     <WidthKeyHost />

@@ -40,6 +40,28 @@ export function defaultCardSize({ cardStyle, description }: DesignNode): Size {
   return { width, height: height + descriptionHeightAt(description, width) };
 }
 
+/** Returns false for a line, whose points give its size, and for a collapsed group. */
+export function hasOwnSize(item: DesignNode | Annotation | undefined): boolean {
+  if (item === undefined) return false;
+  return "type" in item ? item.type !== "arrow" && item.type !== "freehand" : item.collapsed !== true;
+}
+
+/** Increases a size to the item's minimum, and to the height that a card's description needs. */
+export function fittedSizeOf(item: DesignNode | Annotation, size: Size): Size {
+  const min = minSizeOf(item);
+  const width = Math.max(min.width, size.width);
+  const isCard = "kind" in item && !kinds.isContainer(item.kind) && !isShape(item) && !hasExactBox(item);
+  return { width, height: Math.max(min.height, size.height, isCard ? cardHeightFor(item.description, width) : 0) };
+}
+
+/** Moves a note that's pinned below or to the right of a card by as much as the card grows. */
+export function keepNoteDistance({ x, y }: Position, before: Size, after: Size): Position {
+  return {
+    x: x < before.width ? x : x + after.width - before.width,
+    y: y < before.height ? y : y + after.height - before.height,
+  };
+}
+
 interface ResizeItemArgs {
   readonly id: string;
   readonly size: Size;
@@ -52,21 +74,16 @@ export const resizeItem: Command<ResizeItemArgs> = (design, args) => {
   const { id } = args;
   const item = canvasItem(design, id);
   if (item === undefined) return rejectUnknownId("nodes", id);
-  const min = minSizeOf(item);
-  const size = { width: Math.max(min.width, args.size.width), height: Math.max(min.height, args.size.height) };
+  const size = fittedSizeOf(item, args.size);
   if ("type" in item) return resizeContainer(design, { ...args, size });
   if (kinds.isContainer(item.kind)) return resizeAndAdopt(design, { ...args, size, kinds });
-  if (!isShape(item) && !hasExactBox(item))
-    size.height = Math.max(size.height, cardHeightFor(item.description, size.width));
 
   const before = item.size ?? nodeSize;
   const growth = { x: size.width - before.width, y: size.height - before.height };
   const position = args.position ?? (item.position && translate(item.position, { x: -growth.x / 2, y: -growth.y / 2 }));
-  // Notes that are pinned below or to the right keep their distance.
   const annotations = mapRecords(design.annotations, (note) => {
     if (note.pinnedTo !== id || note.position === undefined) return note;
-    const { x, y } = note.position;
-    return { ...note, position: { x: x < before.width ? x : x + growth.x, y: y < before.height ? y : y + growth.y } };
+    return { ...note, position: keepNoteDistance(note.position, before, size) };
   });
   const resized = updateRecord({ ...design, annotations }, "nodes", id, (node) =>
     withField(withField(node, "position", position), "size", sameJson(size, nodeSize) ? undefined : size),

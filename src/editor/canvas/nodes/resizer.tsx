@@ -14,10 +14,10 @@ interface ResizerProps {
   readonly record: DesignNode | Annotation;
 }
 
-/** The resize handles of any item. Render it only while the item is selected. */
+/** The resize handles of one item. Render it only while the item is selected. */
 export function Resizer({ record }: ResizerProps): ReactElement | null {
   const { session } = useCanvasTools();
-  const canResize = useSession(() => resizeBlocker(session) === null);
+  const canResize = useSession(({ selectedNodes }) => selectedNodes.size === 1 && resizeBlocker(session) === null);
   return canResize ? <Handles record={record} /> : null;
 }
 
