@@ -5,6 +5,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { addTo, definedFields, keyBy, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
@@ -146,11 +147,15 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
   const cardStyle = appearance?.isIcon && hasIcon && !isGroup ? ("icon" as const) : undefined;
   warnIfShortened(component.name, "labelLength", layer.rows);
   warnIfShortened(description, "textFieldLength", layer.rows);
+  const link = parseWebLink(component.link);
+  if (component.link && link === undefined)
+    layer.rows.warnTruncated("Links that don't start with http:// or https:// were left out.");
   const node = fitDescription({
     id,
     kind,
     name: toLabel(component.name),
     ...definedFields({ product: shape ? undefined : product, parent, shape, icon: appearance?.iconId, cardStyle }),
+    ...(link && { link }),
     ...(subtitle && { description: subtitle.slice(0, limits.textFieldLength) }),
     ...(description && { reason: description.slice(0, limits.textFieldLength) }),
     guessed: isGuessed ? { kind: "name" } : {},

@@ -110,7 +110,7 @@ export interface ImportedComponent extends ImportedItem {
   readonly clues?: TypeClues;
   /** The lines of a diagram's label below the name, which the card shows. */
   readonly subtitle?: string;
-  /** As the source gives it. The design gets it only if `parseLink` accepts it. */
+  /** As the source gives it. The design gets it only if `parseWebLink` accepts it. */
   readonly link?: string | undefined;
   /** Its purpose, which becomes the component's rationale. */
   readonly description?: string;

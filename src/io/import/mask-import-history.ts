@@ -8,7 +8,7 @@ import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenanc
 const maskPrefix = "checksum:";
 
 /** The facts that hold free text or the ID of another record. Any object can also have IDs as keys. */
-const namingFacts: readonly string[] = ["name", "description", "product", "parent", "of", "targetGroup"];
+const namingFacts: readonly string[] = ["name", "description", "link", "product", "parent", "of", "targetGroup"];
 
 /** Returns a value's checksum. It ignores case and separators, because an import changes those in a name. */
 export function maskOf(value: JsonValue): string {

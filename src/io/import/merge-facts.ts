@@ -78,7 +78,7 @@ function describeChanges(before: Item, after: Item, keys: readonly string[]): st
 function describeField(key: string, before: JsonValue | undefined, after: JsonValue | undefined): readonly string[] {
   if (!importedFields.includes(key) || before === after) return [];
   if (key === "parent") return [after === undefined ? "left its group" : "moved to another group"];
-  if (key === "description") return [after === undefined ? "description removed" : "new description"];
+  if (key === "description" || key === "link") return [after === undefined ? `${key} removed` : `new ${key}`];
   if (key === "drawnOnly") return [after === true ? "now display-only" : "now carries traffic"];
   const format = (value: JsonValue | undefined): string =>
     key === "kind" ? inSentence(catalog.get(String(value))?.title ?? "") : String(value ?? "none");

@@ -7,7 +7,15 @@ import type { SourceLocation } from "./imported-graph.ts";
 type Item = DesignNode | DesignEdge;
 
 /** The fields that an import sets. Every other fact is a setting. */
-export const importedFields: readonly string[] = ["name", "description", "kind", "product", "parent", "drawnOnly"];
+export const importedFields: readonly string[] = [
+  "name",
+  "description",
+  "link",
+  "kind",
+  "product",
+  "parent",
+  "drawnOnly",
+];
 
 /** Returns the value of `from`. A path outside the imported folder is shortened, because it can name the user. */
 export function formatOrigin(key: string, at: SourceLocation | undefined, mainFile: string): string {

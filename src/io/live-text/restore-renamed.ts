@@ -12,6 +12,7 @@ const detailKeys = [
   "icon",
   "image",
   "description",
+  "link",
   "reason",
   "measurements",
 ];

@@ -51,6 +51,7 @@ export function applyC4Macro(chart: Chart, macro: Macro, at: SourceLocation): bo
   const node = chart.declare(key, at);
   if (macro.opensBlock) chart.open(node, at);
   setLabel(node, label);
+  node.link = namedArgs.get("link");
   if (element.test(name)) describeElement(node, macro);
   else node.isGroup = true;
   return true;
@@ -59,11 +60,12 @@ export function applyC4Macro(chart: Chart, macro: Macro, at: SourceLocation): bo
 function describeElement(node: ChartNode, { name, args, namedArgs, opensBlock }: Macro): void {
   const [, level, shape = "", external] = element.exec(name) ?? [];
   const hasTechnology = level === "Container" || level === "Component";
-  const [technology, description, sprite, tags] = hasTechnology ? args.slice(2) : [undefined, ...args.slice(2)];
+  const [technology, description, sprite, tags, link] = hasTechnology ? args.slice(2) : [undefined, ...args.slice(2)];
   const allTags = namedArgs.get("tags") ?? tags ?? "";
   node.technology = parseLabel(namedArgs.get("techn") ?? namedArgs.get("type") ?? technology ?? "") || node.technology;
   node.description = parseLabel(namedArgs.get("descr") ?? description ?? "");
   node.tags = [...(node.tags ?? []).slice(0, 5), namedArgs.get("sprite") ?? sprite ?? "", ...allTags.split("+", 10)];
+  node.link ??= link;
   node.isExternal = external !== undefined || /external/i.test(allTags);
   node.fallbackKind = "service";
   if (level === "Person" && !opensBlock) node.kind = "client";

@@ -29,6 +29,7 @@ export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "s
   parent?: string | undefined;
   subtitle?: string | undefined;
   description?: string | undefined;
+  link?: string | undefined;
   skipped?: string | undefined;
   sizes?: ImportedComponent["sizes"];
   settings?: ImportedComponent["settings"];

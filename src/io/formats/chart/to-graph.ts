@@ -54,6 +54,7 @@ export function toGraph(chart: Chart): ImportedGraph {
         ...(isGroup ? { isGroup } : kind === undefined ? { clues } : technology && { hints: [technology] }),
         ...(subtitle && !isGroup && { subtitle }),
         ...(description && { description }),
+        ...(node.link && { link: node.link }),
         ...definedFields({ parent: parent?.key, kind, skipped, sizes, settings, shape }),
       };
     });

@@ -46,6 +46,7 @@ export function toChart(tree: ShapeTree): Chart {
     node.tags = [parseIconName(icon)];
     setLabel(node, label);
     node.description = parseLabel(tree.get(shape, "tooltip") ?? "");
+    node.link = tree.get(shape, "link");
     setShape(node, isDatabase(shape) ? "database" : form);
     node.isExternal = /external|third.?party/i.test(shape.attributes.get("class") ?? "");
     if (/\b(?:aws|amazon|azure|gcp)/i.test(icon.slice(icon.lastIndexOf(".com/") + 1))) node.icon = icon;

@@ -90,8 +90,16 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
     else if (keyword === "%%") readComment(`%%${skip(/.*/y)}`);
     else if (keyword === "subgraph") openSubgraph(skip(/(?:"[^"]{0,2000}"|[#&]\w{1,7};|[^;\n]){0,2000}/y).trim());
     else if (keyword === "class") applyClass(skip(/[^;\n]*/y));
+    else if (keyword === "click") applyClick(skip(/.*/y));
     else if (keyword === "accDescr") skip(/ *\{[^}]*\}?|.*/y);
     else skip(/.*/y);
+  }
+
+  /** Parses `api href "https://example.com" _blank`, where `href` is optional. Ignores a callback. */
+  function applyClick(text: string): void {
+    const [, id = "", link] = /^ +(\S+) +(?:href +)?"([^"]*)"/.exec(text) ?? [];
+    const node = chart.nodes.get(id);
+    if (node !== undefined) node.link = link;
   }
 
   /** Parses `n1,n2 service`. */

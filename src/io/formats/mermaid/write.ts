@@ -6,6 +6,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
+import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
@@ -84,6 +85,10 @@ export function writeMermaid(
     const details = [conditions, calls > 0 ? formatRate(calls) : ""];
     const text = name + details.join("") === "" ? "" : `|${formatLabel(name, details)}|`;
     lines.push(`  ${ids.get(edge.source)} ${links[strokeStyle]}${text} ${ids.get(edge.target)}`);
+  }
+  for (const { id, link } of visible.nodes.values()) {
+    const url = parseWebLink(link);
+    if (url !== undefined) lines.push(`  click ${ids.get(id)} href "${url}" _blank`);
   }
   for (const [kind, members] of idsByKind) lines.push(`  class ${members.join(",")} ${classOfKind(kind)}`);
   const text = `${lines.join("\n")}\n`;

@@ -75,11 +75,17 @@ export function parseArrow(text: string): Arrow | null {
 }
 
 /** Sets a component's name and the evidence for its type. */
-export function describeNode(node: ChartNode, { keyword, label, stereotypes }: Declaration): void {
+export function describeNode(node: ChartNode, { keyword, label, stereotypes, rest }: Declaration): void {
+  node.link = findLink(rest) ?? findLink(label) ?? node.link;
   node.tags = stereotypes.slice(0, 10);
   setLabel(node, withoutCreole(label));
   setShape(node, keyword);
   node.isExternal = stereotypes.some((words) => /external|third.?party|saas/i.test(words));
+}
+
+/** Returns the URL in `[[url{tooltip} label]]`. */
+export function findLink(text: string): string | undefined {
+  return /\[\["?([^\s"{[\]]{1,2000})/.exec(text)?.[1];
 }
 
 /** Removes PlantUML's wiki markup: headings, italics, monospace, links, and stereotypes. */

@@ -7,6 +7,7 @@ import {
   type Arrow,
   type Declaration,
   describeNode,
+  findLink,
   parseArrow,
   parseDeclaration,
   unwrap,
@@ -34,6 +35,7 @@ export function readStructure(chart: Chart, lines: readonly SourceLine[]): void 
     const declaration = arrow === null ? parseDeclaration(text) : null;
     if (text === "}") chart.close();
     else if (/^note /i.test(text)) notes.add(/ as (\w+)/.exec(text)?.[1] ?? "");
+    else if (/^url (?:of|for) /i.test(text)) readUrl(text);
     else if (arrow !== null) connect(arrow, at);
     else if (declaration !== null) {
       const isLong = declaration.rest.endsWith("[");
@@ -48,6 +50,13 @@ export function readStructure(chart: Chart, lines: readonly SourceLine[]): void 
     else if (/--|->|\.\.|^\w+\(/.test(text) && !/^(?:title|skinparam|caption|header|footer) /i.test(text))
       chart.warn("This line was skipped because it isn't a declaration or an arrow.", at);
     return 0;
+  }
+
+  /** Parses `url of api is [[https://example.com]]`. */
+  function readUrl(text: string): void {
+    const name = unwrap(/^\w+ \w+ (.{1,200}?) (?:is )?\[\[/.exec(text)?.[1] ?? "");
+    const node = chart.nodes.get(name) ?? chart.nodes.get(keys.get(name) ?? "");
+    if (node !== undefined) node.link = findLink(text);
   }
 
   function declare(declaration: Declaration, opensBlock: boolean, at: SourceLocation): void {

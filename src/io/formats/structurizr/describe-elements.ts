@@ -36,6 +36,7 @@ export function addNode(chart: Chart, placed: Element, parent: Element | null): 
 export function describeElement(workspace: Workspace, node: ChartNode, element: Element, host?: Element): void {
   const { type, name, technology, description, tags, properties, children } = element;
   node.description = parseLabel(description);
+  node.link = element.url;
   if (isExport(workspace)) {
     node.name = properties.get(nameProperty) ?? name;
     const clauses = splitClauses(technology);

@@ -11,7 +11,7 @@ import { type Element, type ElementType, splitList, Workspace } from "./workspac
 
 /** The values that an element, a relationship, or an archetype can set. */
 type Details = Pick<Element, "description" | "technology" | "tags"> &
-  Partial<Pick<Element, "instances" | "properties">>;
+  Partial<Pick<Element, "instances" | "properties" | "url">>;
 
 interface Archetype extends Details {
   /** The lowercase keyword that the archetype stands for. */
@@ -333,7 +333,8 @@ export function parseWorkspaceDsl(main: SourceFile, findFile: ReadInput["findFil
 
 function setField(details: Details, field: string, values: readonly string[]): void {
   const [value = ""] = values;
-  if (field === "description" || field === "technology" || field === "instances") details[field] = value;
+  if (field === "description" || field === "technology" || field === "instances" || field === "url")
+    details[field] = value;
   else if ((field === "tags" || field === "tag") && details.tags.length < 50)
     details.tags.push(...splitList(values.join(",")));
 }

@@ -63,6 +63,7 @@ export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace 
         element.groups = group === "" ? [] : separator === "" ? [group] : group.split(separator, 20);
         element.description = textAt(value, "description");
         element.technology = textAt(value, "technology") || textAt(value, "metadata");
+        element.url = textAt(value, "url");
         element.instances = textAt(value, "instances");
         element.instanceOf = instanceOf;
         element.deploymentGroups = listAt(value, "deploymentGroups").filter((item) => typeof item === "string");

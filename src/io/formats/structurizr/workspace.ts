@@ -26,6 +26,7 @@ export interface Element {
   groups: readonly string[];
   description: string;
   technology: string;
+  url?: string;
   readonly tags: string[];
   readonly properties: Map<string, string>;
   /** The deployment environment. Empty for an element of the static model. */

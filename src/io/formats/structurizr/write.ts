@@ -3,6 +3,7 @@ import { machineCount, setSizeOf } from "#src/analysis/appearance/node-appearanc
 import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { recordName } from "#src/core/design/names.ts";
+import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
@@ -55,7 +56,12 @@ export function writeStructurizr(input: ExportInput): string {
     // People and software systems have no technology, so their type and product are tags.
     const technology = joinDetails(type, product, tags.has(form) ? size : "");
     const head = `${keyword} "${unique}" "${sanitize(node.reason ?? "")}" "${sanitize(technology)}"${rest}`;
-    return unique === name ? [head] : block(head, block("properties", [`"${nameProperty}" "${name}"`]));
+    const url = parseWebLink(node.link);
+    const body = [
+      ...(url === undefined ? [] : [`url "${url}"`]),
+      ...(unique === name ? [] : block("properties", [`"${nameProperty}" "${name}"`])),
+    ];
+    return body.length === 0 ? [head] : block(head, body);
   };
   const childrenOfKey = (key: string | undefined): readonly OutlineNode[] =>
     nodes.filter(({ parent }) => parent === key);
