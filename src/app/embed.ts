@@ -1,9 +1,10 @@
-import { designName } from "#src/core/design/names.ts";
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { LinkIcon } from "#src/analysis/appearance/link-icons.ts";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
+import { designName } from "#src/core/design/names.ts";
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { importLogos } from "#src/io/logos/import-logos.ts";
@@ -11,19 +12,22 @@ import { buildReportDiagram, toStandaloneSvg } from "#src/io/report/report-diagr
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { isSketchLink, linkedLoad, linkedProposalId, linkedView, unpackDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
+import { withoutLinks } from "#src/io/svg/draw-links.ts";
 import { proposalImage } from "#src/io/svg/proposal-image.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { createBackgroundAnalyzer } from "./background-analyzer.ts";
+import { createLinkLayer, embeddedLinksOf } from "./embed-links.ts";
 
 /** The reader's choices. */
 interface Shown {
   readonly proposalId: string | null;
+  readonly viewId: string | null;
   readonly isExpanded: boolean;
 }
 
 interface Rendered {
   readonly summary: string;
-  readonly image?: { readonly svg: string; readonly alt: string };
+  readonly image?: { readonly svg: string; readonly alt: string; readonly links: readonly LinkIcon[] };
   readonly hasGroups?: boolean;
 }
 
@@ -42,32 +46,41 @@ function startEmbed(data: string): void {
 
 function showDesign(stored: Design, data: string): void {
   document.title = designName(stored);
-  let shown: Shown = { proposalId: linkedProposalId(data, stored), isExpanded: false };
-  const viewId = linkedView(data, proposalImage(stored, shown.proposalId, catalog).design)?.id ?? "";
+  const proposalId = linkedProposalId(data, stored);
+  const firstViewId = linkedView(data, proposalImage(stored, proposalId, catalog).design)?.id ?? null;
+  let shown: Shown = { proposalId, viewId: firstViewId, isExpanded: false };
+  const openView = (viewId: string | null): void => void show({ viewId });
+  const backButton = createButton("Back", () => openView(firstViewId));
   const expandButton = createButton("Expand groups", () => void show({ isExpanded: !shown.isExpanded }));
-  const proposalButtons = addSwitcher(stored, (proposalId) => void show({ proposalId }));
+  const proposalButtons = addSwitcher(stored, (id) => void show({ proposalId: id }));
 
   async function show(choice: Partial<Shown>): Promise<void> {
     const requested = { ...shown, ...choice };
     shown = requested;
     for (const [id, button] of proposalButtons) button.ariaPressed = String(id === requested.proposalId);
     expandButton.textContent = requested.isExpanded ? "Collapse groups" : "Expand groups";
-    const { summary, image, hasGroups } = await render(stored, data, viewId, requested);
+    const { summary, image, hasGroups } = await render(stored, data, requested);
     if (shown !== requested) return;
-    showImage(image);
+    showImage(image, openView);
     showSummary(summary);
     if (!hasGroups) expandButton.remove();
     else if (!expandButton.isConnected) document.querySelector("a")?.before(expandButton);
+    if (requested.viewId === firstViewId) backButton.remove();
+    else if (!backButton.isConnected) {
+      document.querySelector("p")?.after(backButton);
+      // The link that had the focus is gone.
+      backButton.focus();
+    }
   }
 
   void show({});
 }
 
-async function render(stored: Design, data: string, viewId: string, shown: Shown): Promise<Rendered> {
-  const { proposalId, isExpanded } = shown;
+async function render(stored: Design, data: string, shown: Shown): Promise<Rendered> {
+  const { proposalId, viewId, isExpanded } = shown;
   const { design, changes, caption } = proposalImage(stored, proposalId, catalog);
   const name = joinNonEmpty([designName(stored), caption], ". ");
-  const diagram = diagramOf(design, design.views.get(viewId));
+  const diagram = diagramOf(design, design.views.get(viewId ?? ""));
   const isSketch = isSketchLink(data, design);
   const [report, logos] = await Promise.all([
     isSketch ? null : analyze(design, linkedLoad(data)),
@@ -80,9 +93,10 @@ async function render(stored: Design, data: string, viewId: string, shown: Shown
     report === null
       ? { svg: renderSvg(diagram, catalog, null, options), alt: name }
       : buildReportDiagram({ design: diagram, catalog, report, logos }, name, isExpanded, marked);
+  const svg = await toStandaloneSvg({ svg: withoutLinks(image.svg) });
   return {
     summary: report === null ? name : `${name}. ${verdictOf({ design, report })}`,
-    image: { svg: await toStandaloneSvg(image), alt: image.alt },
+    image: { svg, alt: image.alt, links: embeddedLinksOf(diagram, isExpanded) },
     hasGroups: collapsedViewOf(diagram).members.size > 0,
   };
 }
@@ -91,13 +105,14 @@ function showSummary(text: string): void {
   document.querySelector("p")?.replaceChildren(text);
 }
 
-function showImage(image: Rendered["image"]): void {
+function showImage(image: Rendered["image"], openView: (viewId: string | null) => void): void {
   const main = document.querySelector("main");
   URL.revokeObjectURL(document.querySelector("img")?.src ?? "");
   main?.replaceChildren();
   if (image === undefined) return;
   const src = URL.createObjectURL(new Blob([image.svg], { type: "image/svg+xml" }));
   main?.append(Object.assign(new Image(), { src, alt: image.alt }));
+  if (image.links.length > 0) main?.append(createLinkLayer(image.svg, image.links, openView));
 }
 
 /** Returns the buttons by proposal ID. A design without proposals gets none. */

@@ -19,6 +19,7 @@ function countAnnotations(...types: readonly Annotation["type"][]): Count {
 const countsByLabel: Readonly<Record<string, Count>> = {
   notes: countAnnotations("note", "text"),
   descriptions: countFields("description"),
+  links: countFields("link"),
   "saved scenarios": ({ scenarios }) => scenarios.size,
   styles: countFields(
     "highlight",

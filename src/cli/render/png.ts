@@ -1,6 +1,7 @@
 import { once } from "#src/core/util/once.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { computeImageSize, readSvgSize } from "#src/io/image-size.ts";
+import { withoutLinks } from "#src/io/svg/draw-links.ts";
 import { printToStderr } from "../standard-streams.ts";
 import { loadFontsFor } from "./fonts.ts";
 import { readOptionalWasm } from "./optional-package.ts";
@@ -25,7 +26,7 @@ export async function writePng(svg: string, scale: number, fonts?: readonly stri
     printToStderr(
       `The image was scaled down to ${size.width} × ${size.height} pixels, the largest size that browsers display. SVG has no size limit.`,
     );
-  const rasterizer = new Resvg(fixRtlTextAnchors(svg), {
+  const rasterizer = new Resvg(fixRtlTextAnchors(withoutLinks(svg)), {
     font: { fontBuffers: await loadFontsFor(svg, fonts), defaultFontFamily: "Inter" },
     fitTo: { mode: "zoom", value: size.scale },
   });

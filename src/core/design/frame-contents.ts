@@ -2,12 +2,15 @@ import type { BoxesById } from "#src/core/design/geometry/box.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Design, Position } from "./document.ts";
 import { areaOf, type Box, centerOf, containsPoint, overlaps, rightOf } from "./geometry/box.ts";
-import { sceneOf } from "./geometry/scene.ts";
+import { type Scene, sceneOf } from "./geometry/scene.ts";
 import type { IsContainer } from "./kind-directory.ts";
 
 /** Returns the absolute bounds of every node and annotation. */
 export function itemBoxesOf(design: Design, isContainer: IsContainer): BoxesById {
-  const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
+  return sceneBoxesOf(sceneOf(design, isContainer));
+}
+
+export function sceneBoxesOf({ nodeBoxes, containers, annotations }: Scene): BoxesById {
   return new Map([
     ...nodeBoxes,
     ...containers.map(({ id, box }) => [id, box] as const),

@@ -1,8 +1,9 @@
 import { excluding, idsOf, indexById, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { mapRecords } from "./commands/command-result.ts";
+import { mapRecords, withField } from "./commands/command-result.ts";
 import { retainItems } from "./commands/reparent-item.ts";
 import type { Design } from "./document.ts";
+import { linkedViewId } from "./text/parse-link.ts";
 import type { View } from "./views/view.ts";
 
 /** Returns a view's stored layout as a design, for the functions that work on geometry. */
@@ -25,10 +26,18 @@ export function withViewFields(view: View, fields: { readonly [Key in keyof View
   return sameJson(next, view) ? view : next;
 }
 
-/** Clears the references from views to deleted records. Unchanged values keep their identity. */
+/** Clears the references from views to deleted records, and the links to deleted views. Unchanged values keep their identity. */
 export function pruneViews(design: Design): Design {
   const views = mapRecords(design.views, (view) => pruneView(design, view));
-  return views === design.views ? design : { ...design, views };
+  const nodes = mapRecords(design.nodes, (node) => pruneLink(design, node));
+  const annotations = mapRecords(design.annotations, (annotation) => pruneLink(design, annotation));
+  const isUnchanged = views === design.views && nodes === design.nodes && annotations === design.annotations;
+  return isUnchanged ? design : { ...design, views, nodes, annotations };
+}
+
+export function pruneLink<Item extends { readonly link?: string }>({ views }: Design, item: Item): Item {
+  const viewId = linkedViewId(item.link);
+  return viewId && !views.has(viewId) ? withField(item, "link", undefined) : item;
 }
 
 export function pruneView(design: Design, view: View): View {
@@ -50,6 +59,6 @@ export function pruneView(design: Design, view: View): View {
     excluded: view.excluded?.filter(exists),
     nodes: Array.from(remaining.nodes.values(), ({ kind: _, ...node }) => node),
     edges: view.edges?.filter(({ id }) => design.edges.has(id)),
-    annotations: [...remaining.annotations.values()],
+    annotations: Array.from(remaining.annotations.values(), (annotation) => pruneLink(design, annotation)),
   });
 }

@@ -43,6 +43,7 @@ import { useTabOrder } from "./keyboard/tab-order.ts";
 import { useTypeToEdit } from "./keyboard/type-to-edit.ts";
 import { useWheelZoom } from "./keyboard/wheel-zoom.ts";
 import { PlaybackHost } from "./lazy-overlays.tsx";
+import { LinkHost } from "./links/link-host.tsx";
 import { usePointerPosition } from "./placement/drop-positions.ts";
 import { getPlacementArea } from "./placement/placement-area.ts";
 import { PresentHost } from "./presentation/present-host.tsx";
@@ -124,6 +125,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
           <Overlay frame={inputFrame} />
         </div>
         <PresentHost />
+        <LinkHost />
         <CanvasBars />
         {isSequenceOpen ? (
           <Suspense>

@@ -1,4 +1,5 @@
 import { computeImageSize, type ImageSize } from "#src/io/image-size.ts";
+import { withoutLinks } from "#src/io/svg/draw-links.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 
 export interface RasterImage extends ImageSize {
@@ -10,7 +11,7 @@ export interface RasterImage extends ImageSize {
  * the browser can't render it.
  */
 export async function rasterize(svg: string, scale: number): Promise<RasterImage> {
-  const url = URL.createObjectURL(new Blob([await embedFont(svg)], { type: "image/svg+xml" }));
+  const url = URL.createObjectURL(new Blob([await embedFont(withoutLinks(svg))], { type: "image/svg+xml" }));
   try {
     const image = new Image();
     image.src = url;

@@ -20,3 +20,6 @@ export const componentDropSlice = defineNullableSlice<ComponentDropTarget>();
 
 /** Returns the center and shape of the visible canvas, which determine where new components go. */
 export const placementAreaSlice = defineNullableSlice<() => PlacementArea>();
+
+/** Shows the first slide of a view, or of the main diagram for null. */
+export const presentViewSlice = defineNullableSlice<(viewId: string | null) => void>();

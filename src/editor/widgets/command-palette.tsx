@@ -29,6 +29,8 @@ interface CommandPaletteProps {
   readonly find: (text: string) => readonly PaletteGroup[];
   readonly placeholder?: string;
   readonly label?: string;
+  /** The field starts with this text selected. */
+  readonly initialQuery?: string;
 }
 
 /** A searchable command list. Enter runs the highlighted command, or shows why it's disabled. */
@@ -37,15 +39,18 @@ export function CommandPalette({
   find,
   placeholder = "Search or run a command",
   label = "Commands",
+  initialQuery = "",
 }: CommandPaletteProps) {
   const [element, setElement] = useState<HTMLDialogElement | null>(null);
   useLayoutEffect(() => {
     if (element === null) return;
     element.showModal();
-    element.querySelector("input")?.focus();
+    const input = element.querySelector("input");
+    input?.focus();
+    input?.select();
     return () => element.close();
   }, [element]);
-  const [query, setQuery] = useState("");
+  const [query, setQuery] = useState(initialQuery);
   const [errorMessage, setErrorMessage] = useState("");
   const list = useRef<HTMLDivElement>(null);
   function search(text: string): void {

@@ -45,6 +45,8 @@ export interface ReportDiagram extends ReportImage {
   readonly name: string;
   /** The diagram as a Mermaid flowchart, for viewers that can't show inline images. */
   readonly flowchart: string;
+  /** The ID that the links to this view lead to. */
+  readonly anchor?: string | undefined;
   /** Paragraphs of small text below the diagram. */
   readonly captions?: readonly string[];
   /** Set if the diagram prints on a page of its own, with its name as the heading. */

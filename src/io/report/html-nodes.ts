@@ -134,9 +134,10 @@ function toHtmlNode(block: Block, medium: "screen" | "paper", following: Blocks)
 }
 
 function diagramElement(diagram: ReportDiagram, hasAlternatives: boolean): HtmlNode {
-  const { name, page, captions = [] } = diagram;
+  const { name, page, anchor, captions = [] } = diagram;
   const title = page !== undefined ? "h2" : hasAlternatives ? "h3" : null;
   return element(`div.${page ?? "plate"}`, [
+    ...(anchor === undefined ? [] : [element("span", [], { id: anchor })]),
     ...(title === null ? [] : [element(title, inline(name))]),
     { image: diagram },
     ...captions.map((caption) => element("small", inline(caption))),

@@ -1,10 +1,12 @@
 import { cardScales, legibleZoomOf } from "#src/analysis/appearance/card-layout.ts";
 import { palettes } from "#src/analysis/appearance/palette.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
+import type { ViewAnchors } from "../svg/draw-links.ts";
 import { drawLegend } from "../svg/draw-title-and-legend.ts";
 import { type DiagramMetrics, type DrawnDiagram, drawDiagram, type RenderOptions } from "../svg/render-svg.ts";
 import { svgRoot } from "../svg/svg-root.ts";
@@ -32,6 +34,13 @@ const usualFooterHeight = 40;
 /** Longer captions continue on the next page. */
 const maxCaptionHeight = 110;
 
+export const mainDiagramAnchor = "view-main";
+
+export function viewAnchorsOf({ views }: Design): ViewAnchors {
+  const anchors = [...views.keys()].map((id, index) => [id, `view-${index}`] as const);
+  return new Map<string | null, string>([[null, mainDiagramAnchor], ...anchors]);
+}
+
 /** Prints a design as the canvas shows it at the zoom that fits the paper. */
 export class DiagramPrinter {
   private readonly context: Pick<ReportContext, "design" | "catalog" | "logos" | "hasAllNumbers">;
@@ -48,7 +57,7 @@ export class DiagramPrinter {
     const { design, catalog, logos, hasAllNumbers } = context;
     const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
     const drawings = new Map<string, DrawnDiagram>();
-    const style = { ...options, theme: "page", logos, hasAllNumbers } as const;
+    const style = { ...options, theme: "page", logos, hasAllNumbers, viewAnchors: viewAnchorsOf(design) } as const;
     this.context = context;
     this.bounds = scene.bounds;
     this.minInlineZoom = maxOf(

@@ -17,6 +17,7 @@ import { memoize } from "#src/core/util/memoize.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { printOutgoingDesign } from "../outgoing-design.ts";
+import { withoutLinks, withoutUnresolvedLinks } from "../svg/draw-links.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { proposalImage } from "../svg/proposal-image.ts";
 import { type RenderOptions, renderSvg } from "../svg/render-svg.ts";
@@ -24,7 +25,7 @@ import { viewTitle } from "../svg/view-labels.ts";
 import { type Blocks, heading, type ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";
 import { textArea } from "./page-layout.ts";
-import { DiagramPrinter, type PrintedDiagram } from "./print-diagram.ts";
+import { DiagramPrinter, mainDiagramAnchor, type PrintedDiagram, viewAnchorsOf } from "./print-diagram.ts";
 import type { ReportContext } from "./report-context.ts";
 import { themeStyle } from "./report-style.ts";
 
@@ -44,6 +45,7 @@ export function buildPageDiagram(context: ReportContext, height: number): Report
   return {
     ...describeDiagram(context, "Diagram"),
     ...printed,
+    anchor: mainDiagramAnchor,
     svg: embedInSvg(printed.svg, printOutgoingDesign(stored)),
   };
 }
@@ -96,7 +98,8 @@ export function buildViewSections(context: ReportContext): Blocks {
     const { report, answers } = context;
     const name = `View: ${viewTitle(design, report, answers)}`;
     const printed = printAtLegibleSize(new DiagramPrinter({ ...context, design }, report, { answers, changes }));
-    const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name };
+    const anchor = viewAnchorsOf(context.design).get(view.id);
+    const image = { ...describeDiagram({ ...context, design }, name), ...printed, alt: name, anchor };
     return [...(printed.page ? [] : [heading(2, name)]), { type: "pictures", items: [image] }];
   });
 }
@@ -157,7 +160,7 @@ function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiag
 
 /** Returns the diagram as a standalone SVG file with an embedded font and light and dark colors. */
 export function toStandaloneSvg({ svg }: Pick<ReportDiagram, "svg">): Promise<string> {
-  return embedFont(svg.replace("<defs>", `<defs><style>${themeStyle}</style>`));
+  return embedFont(withoutUnresolvedLinks(svg).replace("<defs>", `<defs><style>${themeStyle}</style>`));
 }
 
 /** Replaces CSS variables with literal light-theme colors, for renderers that don't support style sheets. */
@@ -167,6 +170,6 @@ export function toPrintSvg({ svg }: Pick<ReportDiagram, "svg">): string {
       .split(";")
       .map((property) => [property.split(":")[0], property.split(":")[1]]),
   );
-  const light = svg.replace(/="var\(--in-light, (#\w+)\)[^"]*"/g, '="$1"');
+  const light = withoutLinks(svg).replace(/="var\(--in-light, (#\w+)\)[^"]*"/g, '="$1"');
   return light.replace(/="var\((--[\w-]+)\)"/g, (_, name: string) => `="${colors.get(name)}"`);
 }

@@ -86,6 +86,7 @@ td strong{color:var(--tone,inherit)}
 .bars small i{display:inline-block;width:5pt;height:5pt;margin-right:3pt;border-radius:1pt}
 tr:has(:target){background:var(--wash);outline:2px solid var(--load);outline-offset:-2px}
 td>span{scroll-margin-top:40vh}
+div>span[id]{scroll-margin-top:4em}
 figure a[href]:is(:hover,:focus-visible)>g>rect:first-of-type{stroke:var(--load);stroke-width:2.5}
 summary{cursor:pointer}
 `.replace(/([\d.]+)pt\b/g, (_, length) => points(Number(length)))}
@@ -95,6 +96,7 @@ footer{font-family:Inter,system-ui,sans-serif;text-align:center;padding:0 24px 3
 @supports not selector(::details-content){@media print{details.appendix:not([open]){display:none}}}
 @media print{
 body{background:none}
+figure .link{display:none}
 main{--pt:1pt;text-rendering:geometricPrecision;max-width:none;padding:0}
 details.appendix::details-content{display:contents;content-visibility:visible}
 summary{display:block}

@@ -2,6 +2,7 @@ import { toBase64 } from "#src/core/util/base64.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
+import { withoutUnresolvedLinks } from "../svg/draw-links.ts";
 import { escapeXml } from "../svg/svg-text.ts";
 import type { Blocks, ReportDocument, ReportImage } from "./document.ts";
 import { type HtmlNode, toHtmlNodes } from "./html-nodes.ts";
@@ -15,7 +16,7 @@ const footnote = "This file contains the design. Drop it into Plimsoll to edit i
 
 /** Writes a report as a self-contained HTML page with an embedded font and no scripts. */
 export async function writeHtml(report: ReportDocument, paper: PaperSize = defaultPaperSize): Promise<string> {
-  const body = linkDiagramToRows(renderBlocks(report.blocks));
+  const body = resolveAnchors(renderBlocks(report.blocks));
   const faces = await Promise.all(([400, 600] as const).map((weight) => buildFontFace(body + footnote, weight)));
   return [
     "<!doctype html>",
@@ -57,13 +58,15 @@ function renderBlocks(blocks: Blocks): string {
 }
 
 /**
- * Links each diagram component to its table row, if it has one. User text is escaped, so it can't match these patterns.
+ * Links each diagram component to its table row, and each link icon to its view, if the report has them. User text is
+ * escaped, so it can't match these patterns.
  */
-function linkDiagramToRows(body: string): string {
-  const rows = new Set([...body.matchAll(/<span id="([\w-]+)">/g)].map(([, anchor]) => anchor));
-  return body.replace(/<a data-to="([\w-]+)" data-name=/g, (match, anchor) =>
-    rows.has(anchor) ? `<a href="#${anchor}" aria-label=` : match,
+function resolveAnchors(body: string): string {
+  const anchors = new Set([...body.matchAll(/<span id="([\w-]+)">/g)].map(([, anchor]) => anchor));
+  const linked = body.replace(/(<a(?: class="link")?) data-to="([\w-]+)" data-name=/g, (match, start, anchor) =>
+    anchors.has(anchor) ? `${start} href="#${anchor}" aria-label=` : match,
   );
+  return withoutUnresolvedLinks(linked);
 }
 
 /** Writes HTML for the clipboard. Omits diagrams and styles, because document editors paste only text and tables. */

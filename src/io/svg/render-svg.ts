@@ -47,6 +47,7 @@ import { drawCard } from "./draw-card.ts";
 import { definePatterns, withNumbers } from "./draw-card-metrics.ts";
 import { drawContainers } from "./draw-containers.ts";
 import { type DrawnEdges, drawEdges } from "./draw-edges.ts";
+import { drawLinks, type ViewAnchors } from "./draw-links.ts";
 import { outlineNumbersOf } from "./draw-outline.ts";
 import { type DrawnCard, defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
@@ -105,6 +106,7 @@ export interface RenderOptions extends AppearanceOptions {
   readonly isExpanded?: boolean;
   /** Anchor IDs by node ID, for pages that turn nodes into links. */
   readonly anchors?: ReadonlyMap<string, string>;
+  readonly viewAnchors?: ViewAnchors;
 }
 
 const margin = 32;
@@ -113,7 +115,7 @@ const minFontSize = 10;
 
 /**
  * Renders a diagram as SVG from the design, not from the DOM. The output is deterministic and has selectable text, no
- * scripts, and no external references. Run time grows with the number of nodes and edges (see `routeEdges`).
+ * scripts, and loads nothing. Run time grows with the number of nodes and edges (see `routeEdges`).
  */
 export function renderSvg(
   design: Design,
@@ -139,7 +141,10 @@ export function renderSvg(
   const view = { ...padded, width: Math.max(120, padded.width), height: Math.max(80, padded.height) };
   const background =
     options.background === "transparent" ? "" : `<rect ${boxAttributes(view)} fill="${backdrop.canvas}"/>`;
-  const svg = joinNonEmpty([svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"], "\n");
+  const svg = joinNonEmpty(
+    [svgRoot(view, design.name, drawn.hasLinks), background, drawn.body, titleAndLegend, "</svg>"],
+    "\n",
+  );
   const source = options.source ?? design.shown?.main ?? design;
   return `${options.withSource ? embedInSvg(svg, printOutgoingDesign(source)) : svg}\n`;
 }
@@ -160,6 +165,7 @@ export interface DrawnDiagram extends Pick<DrawnEdges, "labels" | "omittedLabels
   /** How much larger than usual the labels are. */
   readonly textScale: number;
   readonly legend: readonly LegendEntry[];
+  readonly hasLinks: boolean;
   /** With `hasCaptions`, the annotations whose text has no space to grow to a legible size. */
   readonly smallNotes: readonly Annotation[];
 }
@@ -323,6 +329,7 @@ export function drawDiagram(
       ...containers.map(({ id, svg }) => [id, svg] as const),
     ]),
   );
+  const links = drawLinks(scene, textScale, options.viewAnchors, palette);
   const body = [
     `<defs>${definePatterns(palette)}${defineLogos([...cards, ...containers])}</defs>`,
     ...stack.belowLines,
@@ -333,6 +340,7 @@ export function drawDiagram(
     ...above,
     ...stack.notes,
     marksToSvg(marked.above),
+    ...links.map(({ svg }) => svg),
   ];
   const extent = boundingBoxOf([
     scene.bounds,
@@ -342,6 +350,7 @@ export function drawDiagram(
     ...shapeTexts,
     ...containers.map(({ titleBounds }) => titleBounds),
     ...marked.boxes,
+    ...links.map(({ box }) => box),
   ]);
   return {
     body: joinNonEmpty(body, "\n"),
@@ -350,6 +359,7 @@ export function drawDiagram(
     backdrop,
     textScale,
     legend: legendEntries(subjects, palette, backdrop),
+    hasLinks: links.length > 0,
     cards: scene.nodeBoxes,
     decorations: decorationBounds,
     labels,

@@ -7,10 +7,10 @@ import { escapeXml, num } from "./svg-text.ts";
 /** Fallback fonts that are no wider than Inter are listed first. */
 const font = "Inter, 'Inter Variable', Arial, 'Liberation Sans', Helvetica, sans-serif";
 
-/** Returns a diagram's opening tag and title. */
-export function svgRoot({ x, y, width, height }: Box, title: string): string {
+/** Returns a diagram's opening tag and title. Screen readers would skip the links in an element whose role is "img". */
+export function svgRoot({ x, y, width, height }: Box, title: string, hasLinks = false): string {
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} width="${num(width)}" height="${num(height)}" viewBox="${num(x)} ${num(y)} ${num(width)} ${num(height)}" font-family="${font}" text-rendering="geometricPrecision" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} width="${num(width)}" height="${num(height)}" viewBox="${num(x)} ${num(y)} ${num(width)} ${num(height)}" font-family="${font}" text-rendering="geometricPrecision" role="${hasLinks ? "group" : "img"}">`,
     `<title>${escapeXml(title)}</title>`,
   ].join("\n");
 }

@@ -95,7 +95,7 @@ export const styleFields = [
   "description",
   ...Object.keys({ ...boxStyleFields, ...lineStyleFields }),
 ];
-const drawingFields = [...styleFields, "position", "size", "locked", "collapsed", "imported", "failureAnswers"];
+const drawingFields = [...styleFields, "position", "size", "link", "locked", "collapsed", "imported", "failureAnswers"];
 
 /** Returns everything that a text export must keep, in order. An empty object or list equals a missing one. */
 export function modelOf({ requirements, prices = {}, nodes, edges, journeys, annotations }: Design) {

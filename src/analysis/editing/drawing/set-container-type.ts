@@ -53,9 +53,9 @@ function exactLookOf(item: DesignNode | Annotation): ExactBoxStyle & Style<"alig
 }
 
 function frameToBoundary(design: Design, frame: Annotation): CommandResult {
-  const { id, text, parent, position, colour: highlight, dash, locked } = frame;
+  const { id, text, parent, position, colour: highlight, dash, link, locked } = frame;
   const name = text?.replace(/\s+/g, " ").slice(0, limits.labelLength) || undefined;
-  const fields = definedFields({ name, parent, position, highlight, dash, locked });
+  const fields = definedFields({ name, parent, position, highlight, dash, link, locked });
   const look = frame.fontSize === undefined ? {} : ({ ...exactLookOf(frame), outline: "rectangle" } as const);
   const node: DesignNode = { id, kind: "boundary", size: annotationSize(frame), ...fields, ...look };
   const covered = itemsInFrame(design, itemBoxesOf(design, kinds.isContainer), id);
@@ -66,11 +66,11 @@ function frameToBoundary(design: Design, frame: Annotation): CommandResult {
 }
 
 function containerToFrame(design: Design, node: DesignNode): CommandResult {
-  const { id, name: text, parent, position, size = emptyContainerSize, dash, locked } = node;
+  const { id, name: text, parent, position, size = emptyContainerSize, dash, link, locked } = node;
   const removed = removeItems(design, { ids: [id], children: "lift" });
   if (!removed.ok) return removed;
   const look = node.outline && exactLookOf(node);
-  const fields = { ...definedFields({ text, parent, position, colour: node.highlight, dash, locked }), ...look };
+  const fields = { ...definedFields({ text, parent, position, colour: node.highlight, dash, link, locked }), ...look };
   // The frame takes over the ID, so arrows stay attached.
   const annotations = mapRecords(removed.value.annotations, (item) =>
     withField(item, "ends", design.annotations.get(item.id)?.ends),

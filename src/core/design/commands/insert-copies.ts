@@ -10,6 +10,7 @@ import { isPlainRecord } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
 import { numberDuplicateNames } from "../names.ts";
+import { pruneLink } from "../prune-views.ts";
 import { anchorIdOf } from "../queries.ts";
 import { applyIfValid, checkContainer, put, rejectUnknownId, withField } from "./command-result.ts";
 import {
@@ -66,7 +67,7 @@ function insertCopies(
   const placeDuplicate = <Item extends DesignNode | Annotation>(item: Item): Item => {
     const newParentId = newIds.get(anchorIdOf(item) ?? "");
     const duplicate: Item & { id: string; parent?: string; pinnedTo?: string; position?: Position } = {
-      ...item,
+      ...pruneLink(design, item),
       id: mapId(item.id),
     };
     if (newParentId !== undefined) {

@@ -5,6 +5,7 @@ import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { edgeNumberSettings } from "../ranges.ts";
 import { requirementFields } from "../requirements.ts";
+import { linkRule, parseLink } from "../text/parse-link.ts";
 import { normalizeImages, warnAboutMissingImages } from "./normalize-images.ts";
 import { type Path, quote } from "./validation-error.ts";
 import { type InputWarning, WarningList } from "./warning-list.ts";
@@ -97,7 +98,8 @@ export function normalizeDesign(
     if (!isPlainRecord(raw)) return raw;
     const aliased = resolveAliases(withoutEmptyValues(raw), keyAliases.get(table) ?? {}, path);
     const record = parseNumbers(aliased, numericRecordKeys.get(table) ?? new Set(), path);
-    const normalized = table === "nodes" ? resolveKind(record, path) : record;
+    const linked = table === "nodes" || table === "annotations" ? normalizeLink(record, path) : record;
+    const normalized = table === "nodes" ? resolveKind(linked, path) : linked;
     return mapValues(normalized, (key, value) => {
       const here = [...path, key];
       if (table === "views") return mapItems(value, (item, index) => normalizeRecord(key, item, [...here, index]));
@@ -122,6 +124,16 @@ export function normalizeDesign(
     return Object.fromEntries(
       Object.entries(record).map(([key, value]) => [resolved.includes(key) ? (names[key] ?? key) : key, value]),
     );
+  }
+
+  /** An invalid link doesn't keep the rest of the design from opening. */
+  function normalizeLink(record: UnknownRecord, path: Path): UnknownRecord {
+    if (!Object.hasOwn(record, "link")) return record;
+    const { link: text, ...unlinked } = record;
+    const link = typeof text === "string" ? parseLink(text) : undefined;
+    if (link !== undefined) return link === text ? record : { ...record, link };
+    warnings.add([...path, "link"], `Removed an invalid link. Expected ${linkRule}.`);
+    return unlinked;
   }
 
   function resolveKind(node: UnknownRecord, path: Path): UnknownRecord {

@@ -13,6 +13,7 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";
 import { blastRadiusSlice, presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
+import { presentViewSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useDiagram, useIsRedacted, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -66,6 +67,11 @@ export function PresentLayer() {
     [session, slideIndex, slide, isListed],
   );
   usePublish<string | null>(slideJourneySlice, slide?.journey ?? null);
+  const showView = useCallback(
+    (viewId: string | null) => showSlide(slides.findIndex(({ view }) => (view?.id ?? null) === viewId)),
+    [slides, showSlide],
+  );
+  usePublish(presentViewSlice, showView);
   useFullScreen(() => setPresentation(session, null));
   useSlideKeys(slideIndex, slides.length, showSlide);
   useSlideInView(slideIndex, slide);

@@ -1,4 +1,4 @@
-import { Ellipsis, EyeOff, Focus, Trash2 } from "lucide-react";
+import { Ellipsis, EyeOff, Focus, Link, Trash2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { recordName } from "#src/core/design/names.ts";
@@ -16,6 +16,7 @@ import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { ActionButton } from "../canvas-controls.tsx";
 import type { CanvasState } from "../canvas-state.ts";
+import { linkableItemOf } from "../links/linkable-item.ts";
 import { ArrangeButton } from "./arrange-button.tsx";
 import { DockedBar } from "./docked-bar.tsx";
 import { FloatingToolbar } from "./floating-toolbar.tsx";
@@ -84,10 +85,12 @@ interface EditingControlsProps {
 function EditingControls({ first, selected }: EditingControlsProps): ReactElement {
   const { canvas } = useCanvasTools();
   const hasSeveralBoxes = useSession(({ selectedNodes }) => selectedNodes.size > 1);
+  const canLink = useSession((state) => linkableItemOf(state) !== undefined);
   return (
     <>
       <StyleControls selected={selected} />
       <IconMenu selected={selected} />
+      {canLink && <ActionButton id="edit-link" icon={<Link />} />}
       <span className={styles["divider"]} />
       {selected.length === 1 ? <ItemControls item={first} /> : null}
       {hasSeveralBoxes ? <ArrangeButton /> : null}

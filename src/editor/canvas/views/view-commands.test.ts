@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { setLink } from "#src/core/design/commands/set-link.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type View, visibleSubset } from "#src/core/design/views/view.ts";
 import { findById, indexById } from "#src/core/util/collections.ts";
@@ -7,7 +8,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { groupedShop } from "#tests/support/design/grouped-shop.ts";
 import { followSession, openSession } from "#tests/support/editor/session.ts";
 import { parseDesign } from "#tests/support/editor/views.ts";
-import { addToView, removeFromView, saveView } from "./view-commands.ts";
+import { addToView, removeFromView, saveView, setViews } from "./view-commands.ts";
 
 const view: View = {
   id: "entry",
@@ -61,4 +62,15 @@ test("rejects a view beyond the limit", () => {
   saveView(session, "Add view", view);
   expect(session.getDesign().views.size).toBe(100);
   expect(session.store.getState().notice?.text).toContain("at most 100 views");
+});
+
+test("deleting a view removes the links to it, and undo restores them", () => {
+  const { session } = openSession(shop);
+  const linkOf = (id: string) => session.getDesign().nodes.get(id)?.link;
+  session.runOrNotify("Set link", setLink, { id: "gateway", link: "view:entry" });
+  session.runOrNotify("Set link", setLink, { id: "mail", link: "https://example.com" });
+  setViews(session, "Delete view", new Map());
+  expect([linkOf("gateway"), linkOf("mail")]).toEqual([undefined, "https://example.com"]);
+  session.undo();
+  expect(linkOf("gateway")).toBe("view:entry");
 });

@@ -11,6 +11,7 @@ import type { Design, Table } from "#src/core/design/document.ts";
 import { removeUnusedImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyLabel, recordName } from "#src/core/design/names.ts";
+import { pruneViews } from "#src/core/design/prune-views.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
@@ -28,7 +29,7 @@ export function setViews(session: Session, label: string, views: Table<View>): v
   const design = session.getDesign();
   if (views.size > limits.views)
     session.notify("problem", `A design can have at most ${limits.views} views. Delete one first.`);
-  else session.runOrNotify(label, () => succeed(removeUnusedImages(design, { ...design, views })), null);
+  else session.runOrNotify(label, () => succeed(removeUnusedImages(design, pruneViews({ ...design, views }))), null);
 }
 
 export function saveView(session: Session, label: string, view: View): void {
