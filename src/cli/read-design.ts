@@ -16,8 +16,10 @@ import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { errorCodeOf, type Result } from "#src/core/util/result.ts";
 import { type OpenedDesign, type OpenFailure, toOpenedDesign } from "#src/io/files/opened-design.ts";
+import type { ReadOutcome } from "#src/io/files/read-files.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
 import type { ImportSource } from "#src/io/import/graph-reader.ts";
+import { findImagesToRedraw, withRedrawnImages } from "#src/io/import/original/embedded-images.ts";
 import { checkFileSize, maxFileBytes } from "#src/io/import/size-limits.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
@@ -64,7 +66,18 @@ export async function openInput(
   const found = findInputFiles([file, ...others], (path) => readBytes(path));
   const current = update === undefined ? undefined : await readDesign(update);
   const options = toOpenOptions({ ...flags, profiles }, { ...found, current });
-  return { found, opened: toOpenedDesign(await readFilesOnDemand(found.files, options), options) };
+  const outcomes = await readFilesOnDemand(found.files, options);
+  return { found, opened: toOpenedDesign(await Promise.all(outcomes.map(withStorableImages)), options) };
+}
+
+/** Redraws the images of a drawing that a design can't store as they are. */
+async function withStorableImages(outcome: ReadOutcome): Promise<ReadOutcome> {
+  if (outcome.type !== "graph") return outcome;
+  const { source } = outcome;
+  const images = findImagesToRedraw(source.graph);
+  if (images.length === 0) return outcome;
+  const { redrawImages } = await import("./render/redraw-images.ts");
+  return { ...outcome, source: { ...source, graph: withRedrawnImages(source.graph, await redrawImages(images)) } };
 }
 
 /**

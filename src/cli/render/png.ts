@@ -1,25 +1,13 @@
-import { once } from "#src/core/util/once.ts";
-import { errorMessageOf } from "#src/core/util/result.ts";
 import { computeImageSize, readSvgSize } from "#src/io/image-size.ts";
 import { withoutLinks } from "#src/io/svg/draw-links.ts";
 import { printToStderr } from "../standard-streams.ts";
 import { loadFontsFor } from "./fonts.ts";
-import { readOptionalWasm } from "./optional-package.ts";
 import { fixRtlTextAnchors } from "./rtl-text-anchors.ts";
-
-const renderer = once(async () => {
-  const binary = readOptionalWasm("@resvg/resvg-wasm", "index_bg.wasm", "PNG");
-  const { initWasm, Resvg } = await import("@resvg/resvg-wasm");
-  await initWasm(binary).catch((error: unknown) => {
-    // The package outlives a reload of this module, and has no way to query its state.
-    if (!errorMessageOf(error).startsWith("Already initialized")) throw error;
-  });
-  return Resvg;
-});
+import { svgRenderer } from "./svg-renderer.ts";
 
 /** Renders a diagram's SVG as a reproducible PNG. */
 export async function writePng(svg: string, scale: number, fonts?: readonly string[]): Promise<Uint8Array> {
-  const Resvg = await renderer();
+  const Resvg = await svgRenderer();
   const { width, height } = readSvgSize(svg);
   const size = computeImageSize(width, height, scale);
   if (size.scale !== scale)

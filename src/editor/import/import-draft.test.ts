@@ -43,7 +43,7 @@ describe("an import draft", () => {
   });
 
   it("builds with the images of an added file that the browser can redraw", async () => {
-    const imagesToRedraw = ["svg", "broken"].map((data) => ({ data, drawnSide: 80, maxBytes: 5000 }));
+    const imagesToRedraw = ["svg", "broken"].map((data) => ({ data, side: 256, maxBytes: 5000 }));
     const { draft, builds } = setUp((paths) => [
       { type: "graph", summary: { ...summaryOf(...paths), imagesToRedraw } },
     ]);

@@ -170,10 +170,12 @@ function connectClient(
   if (first === undefined) return null;
   const client = existing ?? { id: draft.newId("users"), kind: "client", name: "Users", guessed: {} };
   const names = formatNameList(entries.map(({ id, name = id }) => name));
-  const { access, at } = added.get(first.id) ?? {};
+  const { access, at, appearance } = added.get(first.id) ?? {};
   const reason = access?.reason ?? `Nothing else calls ${entries.length === 1 ? "it" : "them"}`;
   const title = `Calls from ${recordName(client)} to ${names}`;
-  if (!rows.toggle("guessed", { id: clientRowId, title, reason, at }, true)) return null;
+  // A drawing gets no item that its author didn't draw, unless the user asks for it.
+  const isOn = appearance === undefined;
+  if (!rows.toggle(isOn ? "guessed" : "skipped", { id: clientRowId, title, reason, at }, isOn)) return null;
   draft.nodes.set(client.id, client);
   // A page loads before it calls an API.
   for (const { id: target } of entries.toSorted(descending(({ kind }) => Number(kind === "cdn")))) {

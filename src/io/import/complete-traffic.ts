@@ -21,10 +21,11 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
   let connected = design;
   for (const [id, suggestions] of groupBy(suggestConnections(design), ({ target }) => target.record.id)) {
     const [first] = suggestions;
-    const { at, access } = added.get(id) ?? {};
+    const { at, access, appearance } = added.get(id) ?? {};
     // A deployment declares each direction, and already has its likely calls.
     if (first === undefined || rows.declinedIds.has(id) || (access && first.reverses)) continue;
-    const isOn = first.isLikely && access === undefined;
+    const addsLine = appearance !== undefined && !first.reverses;
+    const isOn = first.isLikely && access === undefined && !addsLine;
     const callers = formatNameList(suggestions.map(({ source }) => recordName(source.record)));
     const reason = first.reverses ? `${first.reason}, so the arrow is reversed` : first.reason;
     const row = { id: `reach:${id}`, title: `Calls from ${callers} to ${nodeName(design, id)}`, reason, at };

@@ -36,6 +36,9 @@ const lineKeys = {
   "course.span": "Offset from the center of the source to the center of the target, for which the course applies.",
   "course.span.x": "Distance to the right.",
   "course.span.y": "Distance down.",
+  "course.labelOffset": "Offset of the label from its point on the line.",
+  "course.labelOffset.x": "Distance to the right.",
+  "course.labelOffset.y": "Distance down.",
 };
 
 const drawnNameKeys = {

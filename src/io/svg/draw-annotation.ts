@@ -18,7 +18,7 @@ export function drawAnnotation(
 ): string {
   const { points = [], type } = annotation;
   if (type === "arrow") return "";
-  if (image !== undefined) return drawImage(annotation, image, box);
+  if (image !== undefined) return drawImage(annotation, image, box, palette);
   // A stroke's points are relative to its position, whereas its box starts at their smallest x and y.
   const overhang = (axis: number): number => minOf(points, (value, index) => (index % 2 === axis ? value : 0), 0);
   const leader = line?.map(({ x, y }) => `${num(x)} ${num(y)}`).join("L");
@@ -42,12 +42,14 @@ export function drawEnlargedNote(
 }
 
 /**
- * Draws an image with its alt text. A PNG gets a light background in both themes, because transparent PNGs usually
- * assume one.
+ * Draws an image with its alt text. A PNG gets a light background, because transparent PNGs usually assume one. In the
+ * light theme, an imported drawing shows through its images.
  */
-function drawImage({ text = "" }: Annotation, { type, data }: DesignImage, box: Box): string {
+function drawImage(annotation: Annotation, { type, data }: DesignImage, box: Box, palette: DiagramPalette): string {
+  const { text = "", zIndex } = annotation;
+  const isSeeThrough = zIndex !== undefined && palette.panel === palettes.light.panel;
   const frame = boxAttributes(box);
   const title = text.trim() === "" ? "" : `<title>${escapeXml(text.trim())}</title>`;
-  const background = type === "image/png" ? `<rect ${frame} fill="${palettes.light.canvas}"/>` : "";
+  const background = type === "image/png" && !isSeeThrough ? `<rect ${frame} fill="${palettes.light.canvas}"/>` : "";
   return `<g role="img">${title}${background}<image ${frame} preserveAspectRatio="none" href="data:${type};base64,${data}"/></g>`;
 }

@@ -1,6 +1,6 @@
 import { cardScales, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { hasFill, type IconLayout } from "#src/analysis/appearance/icon-layout.ts";
-import { type DiagramPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
+import { type DiagramPalette, palettes, resolveColor } from "#src/analysis/appearance/palette.ts";
 import { type Box, boxAround, centerOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import type { FittedText } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
@@ -25,12 +25,14 @@ export function drawIconCard(box: Box, drawn: DrawnCard, layout: IconLayout, pai
   const icon = moveBox(layout.icon, box);
   const side = Math.max(icon.width, icon.height);
   const { x, y } = boxAround(centerOf(icon), { width: side, height: side });
+  const isSeeThrough = drawn.node.fontSize !== undefined && palette.panel === palettes.light.panel;
+  const logoPalette = isSeeThrough ? { ...palette, logoTile: "none" } : palette;
   const size = cardScales[paint.level].fontSize;
   return [
     ring === null
       ? ""
       : svgRect(expandBox(icon, ringWidth / 2), 7, `fill="none" stroke="${ring}" stroke-width="${ringWidth}"`),
-    drawn.logo === null ? drawTile(x, y, side, drawn, palette) : drawBareLogo(x, y, side, drawn.logo, palette),
+    drawn.logo === null ? drawTile(x, y, side, drawn, palette) : drawBareLogo(x, y, side, drawn.logo, logoPalette),
     svgText(rightOf(icon) + 5, baselineAt(icon.y + 0.6 * size, size), layout.count, { size, ink: palette.muted }),
     drawText(moveBox(layout.text, box), drawn, layout, paint.inks),
   ].join("");
@@ -46,7 +48,9 @@ function drawText(box: Box, { card, node }: DrawnCard, layout: IconLayout, inks:
       top += lineHeight;
       return svgText(x, baselineAt(top - lineHeight / 2, fontSize), line, { ...style, size: fontSize, align });
     });
+  const fill = hasFill(card) ? undefined : node.fillColor;
   return [
+    fill === undefined ? "" : svgRect(box, 0, `fill="${resolveColor(fill, inks)}"`),
     ...drawBlock(layout.name, { ink, isStrong: layout.isBold, isRightToLeft: isRightToLeft(card.name) }),
     ...drawBlock(layout.description, { ink: node.fontSize === undefined ? inks.muted : ink }),
     ...drawBlock(layout.data, { ink: inks.muted }),

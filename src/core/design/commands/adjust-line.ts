@@ -2,6 +2,7 @@ import { definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Command, DesignEdge } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import type { LineStyle } from "../style/style.ts";
+import { omit } from "./command-result.ts";
 import { updateRecord } from "./edit-record.ts";
 import { annotationCheck } from "./record-checks.ts";
 
@@ -19,8 +20,10 @@ interface AdjustLineArgs {
 /** Changes the route or label position of a connection or an arrow. */
 export const adjustLine: Command<AdjustLineArgs> = (design, { id, changes, kinds }) => {
   const keepsCourse = Object.keys(changes).every((key) => key === "labelAt");
-  const all = keepsCourse ? changes : { course: undefined, ...changes };
-  const change = <Line extends object>(line: Line): Line => definedFields({ ...line, ...all }) as Line;
+  const change = <Line extends LineStyle>(line: Line): Line => {
+    const course = keepsCourse && line.course ? omit(line.course, "labelOffset") : undefined;
+    return definedFields({ ...line, course, ...changes }) as Line;
+  };
   return design.edges.has(id)
     ? updateRecord(design, "edges", id, change)
     : updateRecord(design, "annotations", id, change, annotationCheck(design, kinds));

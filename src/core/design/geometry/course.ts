@@ -7,10 +7,11 @@ import type { Polyline } from "./polyline.ts";
 const maxShift = 2;
 
 /** @param points absolute, like the boxes of the line's ends */
-export function toCourse(points: Polyline, source: Box, target: Box): Course {
+export function toCourse(points: Polyline, source: Box, target: Box, labelOffset?: Position): Course {
   const origin = centerOf(source);
   const offsets = points.map((point) => offsetBetween(origin, point));
-  return { points: offsets.flatMap(({ x, y }) => [x, y]), span: offsetBetween(origin, centerOf(target)) };
+  const span = offsetBetween(origin, centerOf(target));
+  return { points: offsets.flatMap(({ x, y }) => [x, y]), span, ...(labelOffset && { labelOffset }) };
 }
 
 /** Returns a course's absolute points, or null if one of its ends has moved without the other. */
@@ -22,8 +23,9 @@ export function pointsOfCourse({ points, span }: Course, source: Box, target: Bo
 }
 
 /** Returns the same line, with its arrowhead where it was, for a connection whose source and target are swapped. */
-export function withSwappedEnds({ points, span }: Course): Course {
+export function withSwappedEnds({ points, span, ...rest }: Course): Course {
   return {
+    ...rest,
     points: points.map((value, index) => value - (index % 2 === 0 ? span.x : span.y)),
     span: offsetBetween(span, { x: 0, y: 0 }),
   };

@@ -52,6 +52,8 @@ export interface EdgeRoute {
   readonly label: Position;
   /** The straight line from which `bend` is measured. An elbow line has none. */
   readonly chord?: LineSegment;
+  /** Moves a label from its chosen position on the line. */
+  readonly labelOffset?: Position | undefined;
 }
 
 /** The box of an expanded container, a backdrop, or a frame. Edges can cross it, and end at it if it has an ID. */
@@ -121,7 +123,8 @@ function drawnRoutes(edges: readonly EdgeEnds[], boxes: BoxesById): ReadonlyMap<
     if (!points) continue;
     const chord: LineSegment = [points[0] ?? zeroPoint, points.at(-1) ?? zeroPoint];
     const label = pointAt(points, 0.5);
-    routes.set(id, { points, style, sharedEnd: undefined, branch: points, label, ...(line !== "elbow" && { chord }) });
+    const route = { points, style, sharedEnd: undefined, branch: points, label, labelOffset: course.labelOffset };
+    routes.set(id, line === "elbow" ? route : { ...route, chord });
   }
   return routes;
 }

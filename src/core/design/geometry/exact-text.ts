@@ -34,7 +34,9 @@ const padding = 2;
 export const alignFractions = { left: 0, top: 0, center: 0.5, middle: 0.5, right: 1, bottom: 1 } as const;
 
 /** A name outside its shape is in an adjacent box of the same size, and touches the shape. */
-const outsidePlacements: Readonly<Record<Side, Partial<TextStyle> & { readonly x: number; readonly y: number }>> = {
+export const outsidePlacements: Readonly<
+  Record<Side, Partial<TextStyle> & { readonly x: number; readonly y: number }>
+> = {
   top: { x: 0, y: -1, verticalAlign: "bottom" },
   right: { x: 1, y: 0, align: "left" },
   bottom: { x: 0, y: 1, verticalAlign: "top" },

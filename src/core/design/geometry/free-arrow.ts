@@ -3,7 +3,7 @@ import { attachedItemId } from "../annotations.ts";
 import type { Annotation, ArrowEnd, DesignNode, Position } from "../document.ts";
 import { recordName } from "../names.ts";
 import { outlineOf } from "../style/shapes.ts";
-import { type Box, boxAround, expandBox, moveBox, pointBox, translate } from "./box.ts";
+import { type Box, boxAround, expandBox, moveBox, pointBox, translate, zeroPoint } from "./box.ts";
 import { type EdgeRoute, lineRoute } from "./edge-routing.ts";
 import { exactFont } from "./exact-text.ts";
 import { endAtLabel, iconBoxOf, layoutIconLabel } from "./icon-box.ts";
@@ -62,7 +62,8 @@ export function arrowLabel(arrow: Annotation, points: Polyline, unitsPerPixel = 
   const fontSize = labelFont.size * labelScaleOf(arrow, Math.min(3, labelScaleAt(unitsPerPixel)));
   const lineHeight = (arrow.fontSize === undefined ? 1.4 : exactFont.lineHeight) * fontSize;
   const size = { width: maxOf(lines, (line) => textWidth(line, fontSize)) + 8, height: lines.length * lineHeight };
-  return { box: boxAround(pointAt(points, arrow.labelAt ?? 0.5), size), lines, fontSize, lineHeight };
+  const center = translate(pointAt(points, arrow.labelAt ?? 0.5), arrow.course?.labelOffset ?? zeroPoint);
+  return { box: boxAround(center, size), lines, fontSize, lineHeight };
 }
 
 /** Together, these boxes cover an arrow and its label. */

@@ -3,8 +3,20 @@ import { lastInteger } from "#src/core/util/numbers.ts";
 import type { DesignNode, Position } from "../document.ts";
 import { shownName } from "../names.ts";
 import { nodeSize } from "../node-sizes.ts";
-import { type Box, bottomOf, centerOf, containsPoint, expandBox, midpointOf, rightOf, type Size } from "./box.ts";
+import {
+  type Box,
+  bottomOf,
+  centerOf,
+  containsPoint,
+  expandBox,
+  midpointOf,
+  moveBox,
+  rightOf,
+  type Size,
+  zeroPoint,
+} from "./box.ts";
 import { outlinePoint } from "./direct-line.ts";
+import { alignFractions } from "./exact-text.ts";
 import { directionOf, type Polyline } from "./polyline.ts";
 import type { FittedText } from "./shrink-to-fit.ts";
 import { textWidth } from "./text-width.ts";
@@ -91,20 +103,31 @@ export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): Ic
   const contentHeight = textHeight + footer.height;
   const height = contentHeight === 0 ? 0 : contentHeight + padding.y + (isBeside ? 0 : nameGap);
   const icon = node.nameSide === undefined ? placeIcon(node) : { x: 0, y: 0, ...(node.size ?? nodeSize) };
-  const box = { ...placeLabel(icon, { width, height }, nameSide), width, height };
+  // An imported caption keeps its author's alignment and position.
+  const { align: ownAlign, textOffset = zeroPoint } = fontSize === undefined ? {} : node;
+  const align = (!isBeside && ownAlign) || aligns[nameSide];
+  const box = moveBox({ ...placeLabel(icon, { width, height }, nameSide, align), width, height }, textOffset);
   const x = box.x + padding.x + (nameSide === "right" ? nameGap : 0);
   const y = box.y + (isBeside || nameSide === "top" ? 0 : nameGap);
   const text = { x, y, width: contentWidth, height: textHeight };
-  return { box, text, align: aligns[nameSide], isBold, name, description };
+  return { box, text, align, isBold, name, description };
 }
 
 const aligns = { top: "center", bottom: "center", none: "center", left: "right", right: "left" } as const;
 
-function placeLabel(icon: Box, { width, height }: Size, side: keyof typeof aligns): Position {
+function placeLabel(
+  icon: Box,
+  { width, height }: Size,
+  side: keyof typeof aligns,
+  align: IconLabel["align"],
+): Position {
   const center = centerOf(icon);
   if (side === "left") return { x: icon.x - width, y: center.y - height / 2 };
   if (side === "right") return { x: rightOf(icon), y: center.y - height / 2 };
-  return { x: center.x - width / 2, y: side === "top" ? icon.y - height : bottomOf(icon) };
+  return {
+    x: icon.x + alignFractions[align] * (icon.width - width),
+    y: side === "top" ? icon.y - height : bottomOf(icon),
+  };
 }
 
 function wrapName(name: string, statedSize: number | undefined, usualSize: number): FittedText {

@@ -4,7 +4,7 @@ import type { LineStyle } from "../style/style.ts";
 import type { Size } from "./box.ts";
 import { labelPhrases } from "./label-phrases.ts";
 import type { LabelSize } from "./place-labels.ts";
-import { textWidth } from "./text-width.ts";
+import { safetyFactor, textWidth } from "./text-width.ts";
 import { breakLines, breakPolicies, wrapParagraph } from "./wrap-text.ts";
 
 /** One way to wrap an edge label, with the resulting size. */
@@ -41,7 +41,7 @@ export function labelScaleOf({ textSize = "small", fontSize }: LineStyle, minSca
 export function exactLabelShape(text: string, scale: number): LabelShape {
   const { lines, width, height } = shapeOf(text.split("\n"), scale);
   const padding = { x: 2 * scale * labelFont.paddingX, y: 2 * scale * labelFont.paddingY };
-  return { lines, width: width - padding.x, height: height - padding.y, scale, isExact: true };
+  return { lines, width: (width - padding.x) / safetyFactor, height: height - padding.y, scale, isExact: true };
 }
 
 /** Returns the scale that keeps a step's number 8 px on screen, unless its disc would cover the next connection. */

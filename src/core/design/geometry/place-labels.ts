@@ -13,6 +13,7 @@ import {
   rightOf,
   type Size,
   segmentsAlong,
+  translate,
   zeroPoint,
 } from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
@@ -78,7 +79,7 @@ const distantStops = [
   [0.7, -1],
 ] as const;
 
-type LabeledRoute = Pick<EdgeRoute, "points" | "branch" | "sharedEnd" | "chord">;
+type LabeledRoute = Pick<EdgeRoute, "points" | "branch" | "sharedEnd" | "chord" | "labelOffset">;
 
 interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
   readonly cost: number;
@@ -176,10 +177,13 @@ interface Segment {
 
 /** A label's chosen position is a segment without length, and a whole curve is one segment. */
 function segmentsOf(
-  { points: whole, branch: points, sharedEnd, chord }: LabeledRoute,
+  { points: whole, branch: points, sharedEnd, chord, labelOffset = zeroPoint }: LabeledRoute,
   at?: number,
 ): readonly Segment[] {
-  if (at !== undefined) return [{ locate: () => tangentAt(whole, at), length: 0, penalty: 0 }];
+  if (at !== undefined) {
+    const { point, direction } = tangentAt(whole, at);
+    return [{ locate: () => ({ point: translate(point, labelOffset), direction }), length: 0, penalty: 0 }];
+  }
   if (chord !== undefined) {
     const length = lengthOf(points);
     return [{ locate: (distance) => tangentAt(points, distance / (length || 1)), length, penalty: 0 }];

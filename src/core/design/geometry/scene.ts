@@ -55,7 +55,8 @@ function stacksLikeShape(annotation: Annotation): boolean {
 
 export function annotationLayer(annotation: Annotation): number {
   const { type } = annotation;
-  if (stacksLikeShape(annotation)) return layers.component;
+  const isImportedPiece = annotation.zIndex !== undefined && (type === "image" || type === "freehand");
+  if (isImportedPiece || stacksLikeShape(annotation)) return layers.component;
   return layers[type === "frame" || type === "image" ? type : "note"];
 }
 

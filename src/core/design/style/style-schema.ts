@@ -45,6 +45,7 @@ export const lineStyleFields = {
     recordOf({
       points: v.pipe(listOf(coordinate, limits.pointNumbers), v.minLength(4, "at least two points")),
       span: recordOf({ x: coordinate, y: coordinate }),
+      labelOffset: v.exactOptional(recordOf({ x: coordinate, y: coordinate })),
     }),
   ),
   ...exactFields,

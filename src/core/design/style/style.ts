@@ -94,6 +94,8 @@ export interface Course {
   readonly points: readonly number[];
   /** The offset from the center of the source to that of the target. */
   readonly span: { readonly x: number; readonly y: number };
+  /** Moves the label from its point on the line. */
+  readonly labelOffset?: { readonly x: number; readonly y: number };
 }
 
 /** How a connection or an arrow is drawn. */

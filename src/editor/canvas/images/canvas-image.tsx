@@ -34,7 +34,14 @@ export function CanvasImage({ record }: { readonly record: Annotation }) {
       {url === null ? (
         <span className={styles["missing"]}>{text === "" ? "Image not found" : text}</span>
       ) : (
-        <img className={styles["picture"]} src={url} alt={text} data-type={image?.type} draggable={false} />
+        <img
+          className={styles["picture"]}
+          src={url}
+          alt={text}
+          data-type={image?.type}
+          data-imported={record.zIndex !== undefined}
+          draggable={false}
+        />
       )}
       {text === "" ? <AltTextPrompt id={id} /> : null}
     </>

@@ -1,8 +1,6 @@
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
-import { limits } from "#src/core/design/limits.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
-import { clamp } from "#src/core/util/numbers.ts";
 import type { ImageToRedraw } from "#src/io/import/original/embedded-images.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import { formatUnsupportedError } from "./add-images.ts";
@@ -44,13 +42,12 @@ async function redrawImage(
   }
 }
 
-/** Redraws an image of an imported drawing, sharp at twice its size. Returns the file in base64, or null. */
-export async function redrawEmbeddedImage({ data, drawnSide, maxBytes }: ImageToRedraw): Promise<string | null> {
+/** Redraws an image of an imported drawing. Returns the file in base64, or null. */
+export async function redrawEmbeddedImage({ data, side, maxBytes }: ImageToRedraw): Promise<string | null> {
   const bytes = Uint8Array.from(fromBase64(data) ?? []);
   // Browsers detect every other format from its content.
   const isSvg = /^\s*</.test(new TextDecoder().decode(bytes.subarray(0, 100)));
   const file = new File([bytes], "image", { type: isSvg ? "image/svg+xml" : "" });
-  const side = clamp(Math.round(2 * drawnSide), iconSide, limits.imageSide);
   const image = await redrawImage(file, side, maxBytes);
   return typeof image === "string" ? null : image.data;
 }

@@ -49,6 +49,10 @@ export function IconCard(props: IconCardProps): ReactElement {
     [session, node.id, x, y, width, height],
   );
   const textStyle: CSSProperties = { ...styleOf({ ...text, x: text.x - box.x, y: text.y - box.y }), textAlign: align };
+  const ownColors: CSSProperties = {
+    color: node.textColor && inkValue(node.textColor),
+    background: node.fillColor && inkValue(node.fillColor),
+  };
   const iconStyle = { ...styleOf(icon), "--label-height": `${Math.max(0, bottomOf(box) - bottomOf(icon))}px` };
   return (
     <>
@@ -65,7 +69,7 @@ export function IconCard(props: IconCardProps): ReactElement {
             node.fontSize !== undefined && styles["exact"],
             !layout.isBold && styles["regular"],
           )}
-          style={hasFill || !node.textColor ? textStyle : { ...textStyle, color: inkValue(node.textColor) }}
+          style={hasFill ? textStyle : { ...textStyle, ...ownColors }}
         />
         {metrics}
       </div>
@@ -79,7 +83,7 @@ export function IconCard(props: IconCardProps): ReactElement {
           node={node}
           size={Math.max(icon.width, icon.height)}
           variant="bare"
-          className={styles["tile"]}
+          className={classNames(styles["tile"], node.fontSize !== undefined && styles["exact"])}
         />
         {count === "" ? null : <span className={styles["count"]}>{count}</span>}
         {children}

@@ -40,7 +40,9 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
   }
   for (const stroke of drawing.strokes ?? []) decorations.push(inFront(drawStroke(stroke)));
   const shapesByKey = keyBy(drawing.shapes, ({ key }) => key);
-  for (const line of drawing.lines) decorations.push(...drawLine(line, shapesByKey));
+  for (const line of drawing.lines) {
+    for (const item of drawLine(line, shapesByKey)) decorations.push(item.type === "arrow" ? item : inFront(item));
+  }
   return { appearances, decorations };
 }
 

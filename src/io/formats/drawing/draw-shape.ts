@@ -1,10 +1,12 @@
-import { type Box, bottomRightOf, boxAround, centerOf, pointBox } from "#src/core/design/geometry/box.ts";
+import { type Box, bottomRightOf, boxAround, centerOf, moveBox, pointBox } from "#src/core/design/geometry/box.ts";
+import { outsidePlacements } from "#src/core/design/geometry/exact-text.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import type { BoxLook, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
 import type { Shape, Stroke } from "./drawing.ts";
+import { textOffsetTo } from "./text-offset.ts";
 
 interface DrawnShape {
   readonly appearance: DrawnAppearance;
@@ -61,8 +63,21 @@ function appearanceOf(shape: Shape): DrawnAppearance {
     },
     outline: isCylinder ? "cylinder" : (shape.appearance?.shape ?? "rectangle"),
     isIcon: form === "icon" && shape.artwork === undefined && canBeIcon,
-    ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide }),
+    ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide, captionLook: captionLookOf(shape) }),
   };
+}
+
+/** A caption that's closer than this to its usual position takes that position, in pixels. */
+const minCaptionOffset = 6;
+
+function captionLookOf({ box, labelBox, labelSide, labelFill, appearance }: Shape): DrawnAppearance["captionLook"] {
+  if (labelBox === undefined || labelSide === undefined) return undefined;
+  const { x, y, ...usual } = outsidePlacements[labelSide];
+  const ownAlign = x === 0 && appearance?.align !== "center" ? appearance?.align : undefined;
+  const beside = moveBox(box, { x: x * box.width, y: y * box.height });
+  const offset = textOffsetTo(labelBox, beside, { ...definedFields({ align: ownAlign }), ...usual });
+  const textOffset = offset && Math.hypot(offset.x, offset.y) >= minCaptionOffset ? offset : undefined;
+  return definedFields({ align: ownAlign, textOffset, fillColor: labelFill });
 }
 
 function lookOf({ appearance }: Pick<Shape, "appearance">): BoxLook {

@@ -29,6 +29,8 @@ export interface Shape extends DrawnElement {
   readonly labelBox?: Box | undefined;
   /** The side of the shape that `labelBox` is on. */
   readonly labelSide?: Side | undefined;
+  /** The color behind the label. */
+  readonly labelFill?: string | undefined;
   /** The size of the label's first line. */
   readonly fontSize: number;
   /** A valid value for an item's `link`. */
@@ -69,7 +71,21 @@ export interface LineEnd {
   readonly hasArrowhead: boolean;
 }
 
+/** A text that's positioned relative to a line. */
+export interface LineText {
+  readonly text: string;
+  /** From 0 at the line's start to 1 at its end. */
+  readonly at: number;
+  /** The distance to the left of the line's direction. */
+  readonly distance: number;
+  /** Relative to the point that `at` and `distance` give. */
+  readonly letters: Box;
+  readonly appearance: DrawnStyle;
+}
+
 export interface Line extends DrawnElement {
+  /** Set if the file positions each text. The first is the line's own label. */
+  readonly texts?: readonly LineText[];
   readonly start: LineEnd;
   readonly end: LineEnd;
   readonly waypoints: readonly Position[];

@@ -25,7 +25,7 @@ describe("shapes", () => {
     ).toEqual({ nodes: ["Resize: serverless-function", "Users: key-value-store"], edges: ["Resize -> Users"] });
   });
 
-  test("merges a card's box, icon, and texts into one component", () => {
+  test("reads a card's box, icon, and texts as one component, and keeps its pieces", () => {
     const graph = graphOf(
       api,
       mxVertex("card", "", [300, 0, 200, 70]),
@@ -40,7 +40,10 @@ describe("shapes", () => {
       mxEdge("e", "api", "card"),
     );
     expect(summarize(graph)).toEqual({ nodes: ["API: service", "Sessions: cache"], edges: ["API -> Sessions"] });
-    expect(graph.components[1]?.subtitle).toBe("Expires after a day, unless renewed");
+    expect(graph.decorations?.filter(({ pieceOf }) => pieceOf === "card")).toMatchObject([
+      { text: "Sessions" },
+      { text: "Expires after a day, unless renewed" },
+    ]);
   });
 
   test("makes no component of an IP address unless it's connected", () => {
@@ -113,8 +116,7 @@ describe("shapes", () => {
     expect(summarize(graph).nodes).toEqual(["API: service", "Redis: cache"]);
     expect(graph.title).toBe("Checkout");
     const texts = graph.decorations?.flatMap((each) => ("text" in each && each.text) || []);
-    expect(texts).toEqual(["Checkout", "The cache is warmed every night by a job.", "Legend"]);
-    expect(graph.components.flatMap(({ name, shape }) => (shape ? name : []))).toEqual(["1", "Database"]);
+    expect(texts).toEqual(["Checkout", "1", "The cache is warmed every night by a job.", "Legend", "Database"]);
   });
 });
 
@@ -140,17 +142,6 @@ describe("several diagrams on one page", () => {
     const calls = graph.connections.filter(({ isDisplayOnly }) => !isDisplayOnly);
     expect([summarize(graph).nodes.length, calls.length]).toEqual(selected === 0 ? [7, 5] : [4, 3]);
     expect([graph.components.length, graph.connections.length]).toEqual([7, 5]);
-  });
-});
-
-test("merges unknown icons that only call into one client with their shared caption", () => {
-  const icons = [0, 150].flatMap((y) => [
-    mxVertex(`i${y}`, "", [-200, y, 40, 40], "image=data:"),
-    mxEdge(`e${y}`, `i${y}`, "api"),
-  ]);
-  expect(read(api, ...icons, text("t", "Drivers", [-300, 85, 80, 20]))).toEqual({
-    nodes: ["API: service", "Drivers: client"],
-    edges: ["Drivers -> API"],
   });
 });
 
@@ -351,9 +342,9 @@ describe("tables", () => {
     expect(read(api, users, orders, ...rows, ...lines).nodes).toEqual(["API: service", "Users: relational-database"]);
   });
 
-  test("gives a table to the data store that points at it, or else makes it a note", () => {
+  test("gives a table to the data store that points at it, or else only draws it", () => {
     expect(read(redis, users, mxEdge("e", "redis", "u"))).toEqual({ nodes: ["Redis: cache"], edges: [] });
-    expect(graphOf(redis, users).decorations).toMatchObject([{ type: "note" }]);
+    expect(graphOf(redis, users).decorations).toMatchObject([{ key: "u", type: "shape" }]);
   });
 });
 

@@ -90,6 +90,9 @@ const plainSets = /^mxgraph\.(?:basic|flowchart|arrows2?|mockup|infographic|bpmn
 
 /** Returns Plimsoll's icon for a stencil, or for an image that's named after a product. */
 export function findStencilIcon(style: ReadonlyMap<string, string>): string | undefined {
+  // AWS's two kinds of subnet have one stencil, in green or in blue.
+  if (style.get("grIcon")?.endsWith(".group_security_group"))
+    return /^#(?:248814|7aa116)$/i.test(style.get("strokeColor") ?? "") ? "aws:Publicsubnet" : "aws:Privatesubnet";
   const library = style.get("image") ?? style.get("shape") ?? "";
   const words = findIconWords(style);
   // The sets have only products, one of which would pass for a generic machine.

@@ -5,20 +5,14 @@ import type { Loss } from "../drawing/losses.ts";
 import { isTilted } from "../drawing/rotation.ts";
 import { type Font, isSameFont } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
-import { findPoint, pointOf } from "./place-cells.ts";
 import { directionOf, isArrowhead, outlineOf, rotationOf } from "./style-table.ts";
 
 interface ShownCell {
   readonly cell: Cell;
   readonly shape: Shape | undefined;
-  /** The labels of a line. */
-  readonly labels: readonly Cell[];
   /** True for a label or a shape that's attached to a line. */
   readonly isOnLine: boolean;
 }
-
-/** A label that's farther from its line looks misplaced on it. In pixels. */
-const maxLabelDistance = 25;
 
 const fontsOf = ({ labelLines }: Cell): readonly Font[] => labelLines.flatMap(({ fonts }) => fonts);
 
@@ -27,7 +21,7 @@ export const losses: readonly Loss<ShownCell>[] = [
   {
     noun: "icon",
     outcome: "not in Plimsoll's icon sets",
-    applies: ({ shape }) => shape?.form === "icon" && (shape.iconId ?? shape.image) === undefined && !isPerson(shape),
+    applies: ({ shape }) => shape?.form === "icon" && (shape.iconId ?? shape.image ?? shape.artwork) === undefined && !isPerson(shape),
   },
   {
     noun: "image",
@@ -43,11 +37,6 @@ export const losses: readonly Loss<ShownCell>[] = [
     noun: "rotated or flipped shape",
     outcome: "drawn upright",
     applies: ({ cell, shape }) => shape !== undefined && isTurned(cell, shape),
-  },
-  {
-    noun: "line label",
-    outcome: "moved onto the line or joined with another",
-    applies: ({ labels }) => labels.length > 1 || labels.some(isBesideLine),
   },
   {
     noun: "line",
@@ -101,11 +90,6 @@ function isTurned({ style }: Cell, { form }: Shape): boolean {
   if (form !== "icon") return isTilted(degrees);
   const isFlipped = style.get("flipH") === "1" || style.get("flipV") === "1";
   return isFlipped || isTilted(degrees) || Math.round((degrees + directionOf(style)) / 90) % 4 !== 0;
-}
-
-function isBesideLine(label: Cell): boolean {
-  const { x = 0, y = 0 } = findPoint(label, "offset") ?? {};
-  return Math.abs(pointOf(label.geometry).y) + Math.hypot(x, y) > maxLabelDistance;
 }
 
 /** A name and the text below it can differ, but neither can have several fonts. */

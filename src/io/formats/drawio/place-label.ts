@@ -91,8 +91,16 @@ function labelAreaOf(cell: Cell, box: Box): Box {
   const inside = alignIn(box, { width, height: box.height }, { align: toAlign(style.get("align")) ?? "center" });
   const x = horizontal === "left" ? box.x - width : horizontal === "right" ? rightOf(box) : inside.x;
   const y = vertical === "top" ? box.y - box.height : vertical === "bottom" ? bottomOf(box) : box.y;
-  const titleSize = x === inside.x && y === box.y ? titleSizeOf(cell) : undefined;
-  return { x, y, width, height: Math.min(box.height, titleSize ?? box.height) };
+  if (x !== inside.x || y !== box.y) return { x, y, width, height: box.height };
+  const top = topMarginOf(cell, box);
+  return { x, y: y + top, width, height: Math.min(box.height - top, titleSizeOf(cell) ?? box.height) };
+}
+
+/** A label is below a person's head or a cylinder's lid. */
+function topMarginOf({ shape, style }: Cell, { width, height }: Box): number {
+  if (shape === "mxgraph.c4.person2") return 0.8 * Math.min(0.45 * width, 0.45 * height);
+  const isBelowLid = shape === "cylinder3" && style.get("boundedLbl") === "1";
+  return isBelowLid ? Math.min(height, 1.7 * toCoordinate(style.get("size") ?? 15)) : 0;
 }
 
 function withSpacing(area: Box, style: CellStyle, verticalAlign: keyof typeof baseSpacing): Box {

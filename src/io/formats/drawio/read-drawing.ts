@@ -51,7 +51,6 @@ export function readDrawing(page: Page): DrawioDrawing {
   const shown = visible.map((cell) => ({
     cell,
     shape: shapes.get(cell),
-    labels: labelsOf(cell),
     isOnLine: isLineLabel(cell, byKey),
   }));
   const translucent = visible.filter(({ style, record }) => record === undefined && opacityOf(style, "fill") < 1);

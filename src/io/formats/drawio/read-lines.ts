@@ -1,16 +1,18 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, centerOf, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf, pointBox, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { Side } from "#src/core/design/style/style.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { type Line, type LineEnd, toCoordinate } from "../drawing/drawing.ts";
+import { type Line, type LineEnd, type LineText, toCoordinate } from "../drawing/drawing.ts";
+import { toExactColor } from "../drawing/exact-color.ts";
 import { rotate } from "../drawing/geometry.ts";
 import { sideAt, turnBox, turnPoint } from "../drawing/rotation.ts";
 import { isMarker } from "../drawing/split-label.ts";
 import type { Cell } from "./parse-cells.ts";
 import { childrenOf } from "./parse-pages.ts";
 import { findPoint, type Placements, pointOf } from "./place-cells.ts";
-import { fontStyleOf } from "./place-label.ts";
+import { displayedText, fontStyleOf, placeLabel } from "./place-label.ts";
 import { styleOf } from "./read-shape.ts";
 import { type CellStyle, directionOf, isArrowhead, readStyle, rotationOf } from "./style-table.ts";
 
@@ -35,7 +37,7 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
   const main = record === undefined ? (labels.find(({ label }) => !isMarker(label)) ?? labels[0] ?? cell) : cell;
   const { fontSize, textColor } = fontStyleOf(main);
   const placement = {
-    labelAt: clamp((pointOf(main.geometry).x + 1) / 2, 0, 1),
+    labelAt: fractionOf(main),
     ...definedFields({ sourceSide: start.side, targetSide: end.side }),
   };
   const isC4 = cell.c4Type !== undefined || source?.c4Type !== undefined;
@@ -43,6 +45,7 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
     key,
     line,
     label: (record !== undefined && cell.label) || joinLabels(labels),
+    ...(record === undefined && labels.length > 0 && { texts: unique([main, ...labels]).map(readLineText) }),
     record,
     style: isC4 ? undefined : styleOf(cell, placement),
     appearance: { ...readStyle(style, true), ...placement, ...definedFields({ fontSize, textColor }) },
@@ -52,6 +55,22 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
     isAutoRouted: (style.get("edgeStyle") ?? "none") !== "none",
     // Every C4 relationship is dashed.
     isDashed: style.get("dashed") === "1" && !isC4,
+  };
+}
+
+const fractionOf = ({ geometry }: Cell): number => clamp((pointOf(geometry).x + 1) / 2, 0, 1);
+
+function readLineText(cell: Cell): LineText {
+  const origin = pointBox(findPoint(cell, "offset") ?? zeroPoint);
+  // A label on a line has no width to wrap in.
+  const { letters, style } = placeLabel({ ...cell, style: new Map(cell.style).set("whiteSpace", "nowrap") }, origin);
+  const fillColor = toExactColor(cell.style.get("labelBackgroundColor")) ?? "#ffffff";
+  return {
+    text: displayedText(cell),
+    at: fractionOf(cell),
+    distance: pointOf(cell.geometry).y,
+    letters,
+    appearance: { ...omit(style, "textOffset"), verticalAlign: "middle", fillColor },
   };
 }
 

@@ -10,6 +10,7 @@ import { textPadding } from "../drawing/text-offset.ts";
 import { findIconWords, findStencilIcon } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { displayedText, isVertical, placeLabel, titleSizeOf } from "./place-label.ts";
+import { stickFigure } from "./stick-figure.ts";
 import { fontOf, readStyle, rotationOf } from "./style-table.ts";
 
 function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form"] {
@@ -49,10 +50,12 @@ export function readShape(cell: Cell, stored: Box): Shape {
   const isTrimmed = form === "text" && record === undefined;
   const { textOffset: _, ...unmovedStyle } = textStyle;
   const textBox = expandBox(letters, textPadding);
+  const isStickFigure = cell.shape === "umlActor" && form === "icon";
   const link = parseLink(cell.link);
   const appearance: DrawnStyle = {
     ...readStyle(style),
     ...definedFields({ cornerRadius: cornerRadiusOf(cell, box), fillColor: bodyColorOf(cell, form) }),
+    ...(style.get("grStroke") === "0" && { strokeColor: "none" }),
     ...(isTrimmed ? unmovedStyle : textStyle),
     // The number of wrapped lines is only an estimate.
     ...(isTrimmed && !isWrapped && { verticalAlign: "middle" }),
@@ -67,11 +70,13 @@ export function readShape(cell: Cell, stored: Box): Shape {
     box: isTrimmed ? textBox : box,
     labelBox: isOutside ? letters : undefined,
     labelSide: isOutside ? sideAt(centerOf(letters), expandBox(box, letters.width / 2, letters.height / 2)) : undefined,
+    labelFill: labelFillOf(cell),
     fontSize: appearance.fontSize ?? fontOf(style, false).size,
     link,
     style: styleOf(cell, { size: { width: box.width, height: box.height }, ...definedFields({ link }) }),
     icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
-    iconId: findStencilIcon(style),
+    iconId: isStickFigure ? undefined : findStencilIcon(style),
+    artwork: isStickFigure ? stickFigure(key, box, appearance) : undefined,
     appearance,
     isInvisible: form === "box" && label === "" && (cell.shape === "edgeLabel" || isUnpainted(style)),
     isUnfilled: style.get("fillColor") === "none",
@@ -82,7 +87,12 @@ export function readShape(cell: Cell, stored: Box): Shape {
 function bodyColorOf(cell: Cell, form: Shape["form"]): string | undefined {
   const { style } = cell;
   if (titleSizeOf(cell) !== undefined) return toExactColor(style.get("swimlaneFillColor")) ?? "none";
-  return form === "text" ? toExactColor(style.get("labelBackgroundColor")) : undefined;
+  return form === "text" ? labelFillOf(cell) : undefined;
+}
+
+function labelFillOf({ style }: Cell): string | undefined {
+  const color = style.get("labelBackgroundColor") ?? (style.get("") === "image" ? "default" : "none");
+  return color === "none" ? undefined : (toExactColor(color) ?? "#ffffff");
 }
 
 function cornerRadiusOf({ shape, style }: Cell, { width, height }: Box): number {

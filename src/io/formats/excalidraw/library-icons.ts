@@ -2,6 +2,7 @@ import { centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { appendTo, ascending, maxOf } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
+import { asString } from "../../import/json-source.ts";
 import type { Shape } from "../drawing/drawing.ts";
 import { findCheapest } from "../drawing/geometry.ts";
 import { sideAt } from "../drawing/rotation.ts";
@@ -33,7 +34,7 @@ export function readIcon(key: string, pieces: readonly Element[]): Shape {
     key,
     line: pieces[0]?.line ?? 1,
     label: caption.map(({ text }) => text.trim()).join("\n\n"),
-    text: caption.map(({ text }) => text.trim()).join("\n"),
+    text: caption.map((piece) => (asString((piece.label ?? piece).fields["text"]) || piece.text).trim()).join("\n"),
     form: "icon",
     box,
     fontSize: fontSizeOf(first?.fields ?? {}),

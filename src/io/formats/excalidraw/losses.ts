@@ -25,11 +25,11 @@ export const losses: readonly Loss<Element>[] = [
   {
     noun: "image",
     outcome: "drawn without rotation, flipping, or cropping",
-    applies: ({ type, degrees, fields }) =>
+    applies: ({ type, degrees, fields, isCropped }) =>
       type === "image" &&
       (isTilted(degrees) ||
         quarterTurnsOf(degrees) !== 0 ||
-        Boolean(fields["crop"]) ||
+        (Boolean(fields["crop"]) && !isCropped) ||
         asList(fields["scale"]).includes(-1)),
   },
   {

@@ -20,6 +20,7 @@ import { errorOnLine } from "../../import/read-error.ts";
 import { maxElements, toCoordinate } from "../drawing/drawing.ts";
 import { rotate } from "../drawing/geometry.ts";
 import { turnBox } from "../drawing/rotation.ts";
+import { cropImage } from "./crop-image.ts";
 import { decodeScene } from "./decode-scene.ts";
 
 export interface Element {
@@ -42,6 +43,8 @@ export interface Element {
   readonly fields: JsonRecord;
   /** An image's file, in base64. */
   readonly image?: string;
+  /** True if `image` has only the area that the author chose. */
+  readonly isCropped?: boolean;
   /** Set if it leads to a web page. */
   readonly link: string | undefined;
   /** The text that's bound to the element, once `readDrawing` has found it. */
@@ -59,6 +62,9 @@ export interface Scene {
   readonly elements: readonly Element[];
   readonly background: unknown;
 }
+
+/** Each cropped image is a copy of its file, so their total is limited. In characters. */
+const maxCroppedLength = 20_000_000;
 
 /** Throws a `ReadError` if the text has no scene. */
 export function parseElements(text: string): Scene {
@@ -79,9 +85,14 @@ export function parseElements(text: string): Scene {
   // An entry in `boundElements` has an ID too, but at most a type follows it.
   const lines = indexLines({ path: "", text }, /"id"\s*:\s*"([^"]{0,100})"(?!\s*(?:,\s*"type"\s*:\s*"\w+"\s*)?\})/g);
   const parsed = all.map((fields, index) => parseElement(fields, index, lines.get(asString(fields["id"]))?.line ?? 1));
+  let croppedLength = 0;
   const withImages = [...keyBy(parsed, (element) => element.key).values()].map((element) => {
     const url = asString(asRecord(asRecord(files)[asString(element.fields["fileId"])])["dataURL"]);
-    return url === "" ? element : { ...element, image: url.slice(url.indexOf(",") + 1) };
+    if (url === "") return element;
+    const { crop } = element.fields;
+    if (crop) croppedLength += url.length;
+    const cropped = crop && croppedLength <= maxCroppedLength ? cropImage(url, crop) : undefined;
+    return { ...element, image: cropped ?? url.slice(url.indexOf(",") + 1), isCropped: cropped !== undefined };
   });
   return { elements: withImages, background: asRecord(appState)["viewBackgroundColor"] };
 }

@@ -57,6 +57,7 @@ export function readShape(element: Element): Shape | undefined {
     ...(lettering ? readTextStyle(lettering, lettering.box, box) : { align: "center" }),
     ...(form === "frame" && frameStyle),
   };
+  const isUnpainted = [fields["strokeColor"], fields["backgroundColor"]].every((color) => color === "transparent");
   const size = { width: box.width, height: box.height };
   return {
     key,
@@ -65,7 +66,7 @@ export function readShape(element: Element): Shape | undefined {
       ? { label: text.trim(), style: chosenStyle(style, toolDefaults) }
       : { label: text, record, style: { ...style, size, ...definedFields({ link }) } }),
     // Plimsoll's font is narrower, so it would wrap a text at other words.
-    text: isText ? asString(fields["text"]).trimEnd() || text : undefined,
+    text: lettering && (isText || !record) ? asString(lettering.fields["text"]).trimEnd() || text : undefined,
     form,
     box,
     fontSize: fontSizeOf((label ?? element).fields),
@@ -73,7 +74,7 @@ export function readShape(element: Element): Shape | undefined {
     image,
     appearance,
     artwork: isPolygon(element) ? [readStroke(element)] : undefined,
-    isInvisible: !text && [fields["strokeColor"], fields["backgroundColor"]].every((color) => color === "transparent"),
+    isInvisible: !text && image === undefined && isUnpainted,
     isUnfilled: fields["backgroundColor"] === "transparent",
   };
 }
@@ -119,7 +120,8 @@ function isClosed({ points }: Element): boolean {
 const isPolygon = (element: Element): boolean =>
   element.type === "line" && isClosed(element) && Math.min(element.box.width, element.box.height) > 20;
 
-const ellipseSteps = 24;
+const ellipseSteps = 48;
+const cornerSteps = 6;
 /** A pen stroke is this much wider than a line of the same setting. */
 const penFactor = 2.5;
 
@@ -137,14 +139,33 @@ export function readStroke(element: Element): Stroke {
   };
 }
 
-function outlineOf({ type, storedBox: box, degrees }: Element): Stroke["points"] {
-  const center = centerOf(box);
-  const steps = type === "ellipse" ? ellipseSteps : 4;
-  const outline = Array.from({ length: steps + 1 }, (_, step) => {
-    const angle = (2 * Math.PI * step) / steps;
-    if (type === "ellipse" || type === "diamond")
-      return { x: center.x + (Math.cos(angle) * box.width) / 2, y: center.y + (Math.sin(angle) * box.height) / 2 };
-    return { x: step === 1 || step === 2 ? rightOf(box) : box.x, y: step === 2 || step === 3 ? bottomOf(box) : box.y };
+function outlineOf(element: Element): Stroke["points"] {
+  const { type, storedBox: box, degrees } = element;
+  const isRound = type === "ellipse" || type === "diamond";
+  const outline = isRound
+    ? pointsAround(box, type === "ellipse" ? ellipseSteps : 4)
+    : roundedCorners(box, cornerRadiusOf(element));
+  return [...outline, ...outline.slice(0, 1)].map((point) => rotate(point, centerOf(box), (degrees * Math.PI) / 180));
+}
+
+function pointsAround(box: Box, count: number): Stroke["points"] {
+  const { x, y } = centerOf(box);
+  return Array.from({ length: count }, (_, step) => {
+    const angle = (2 * Math.PI * step) / count;
+    return { x: x + (Math.cos(angle) * box.width) / 2, y: y + (Math.sin(angle) * box.height) / 2 };
   });
-  return outline.map((point) => rotate(point, center, (degrees * Math.PI) / 180));
+}
+
+/** Clockwise, from the bottom right corner. */
+function roundedCorners(box: Box, radius: number): Stroke["points"] {
+  const inner = expandBox(box, -radius);
+  const steps = radius === 0 ? 0 : cornerSteps;
+  return [0, 1, 2, 3].flatMap((corner) => {
+    const x = corner === 0 || corner === 3 ? rightOf(inner) : inner.x;
+    const y = corner < 2 ? bottomOf(inner) : inner.y;
+    return Array.from({ length: steps + 1 }, (_, step) => {
+      const angle = (Math.PI / 2) * (corner + step / cornerSteps);
+      return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
+    });
+  });
 }

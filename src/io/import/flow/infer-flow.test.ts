@@ -88,5 +88,5 @@ test("makes an annotation of a titled legend that has sample arrows", () => {
   ];
   const { nodes, annotations } = importText("system.drawio", mxModel(cells)).design;
   expect([...nodes.values()]).toMatchObject([{ kind: "service" }]);
-  expect(annotations.get("legend")).toMatchObject({ shape: "rectangle", text: "Legend" });
+  expect([...annotations.values()][0]).toMatchObject({ shape: "rectangle", text: "Legend" });
 });

@@ -40,13 +40,16 @@ export class CanvasTransform {
     return { x: this.#to.x + this.length(x - this.#from.x), y: this.#to.y + this.length(y - this.#from.y) };
   }
 
+  offset(offset: Position | undefined): Position | undefined {
+    return offset && { x: this.length(offset.x), y: this.length(offset.y) };
+  }
+
   box(box: Box): Box {
     const { x, y, width, height } = boxBetween(this.point(box), this.point(bottomRightOf(box)));
     return { x, y, width: Math.max(1, width), height: Math.max(1, height) };
   }
 
   look<Look extends BoxLook>(look: Look): Look {
-    const { textOffset } = look;
     const scaled = (length: number | undefined, min = 0): number | undefined =>
       length === undefined ? undefined : clamp(this.length(length), min, maxLength);
     const lengths = definedFields({
@@ -54,7 +57,7 @@ export class CanvasTransform {
       descriptionSize: scaled(look.descriptionSize, minFontSize),
       strokeWidth: scaled(look.strokeWidth),
       cornerRadius: scaled(look.cornerRadius),
-      textOffset: textOffset && { x: this.length(textOffset.x), y: this.length(textOffset.y) },
+      textOffset: this.offset(look.textOffset),
     });
     return { ...look, ...lengths };
   }

@@ -26,6 +26,8 @@ export interface DrawnAppearance extends DrawnItem {
   readonly isIcon: boolean;
   /** The side of an icon that has its text. */
   readonly textSide?: Side | undefined;
+  /** How the text differs from a plain one that's centered on `textSide`. */
+  readonly captionLook?: Pick<BoxLook, "align" | "textOffset" | "fillColor"> | undefined;
   readonly iconId?: string | undefined;
   /** An embedded image file, in base64. */
   readonly image?: string | undefined;
@@ -58,6 +60,8 @@ export interface DrawnLine extends DrawnItem {
   readonly path: DrawnPath;
   /** The line as the tool displays it, with every corner. */
   readonly course: readonly Position[];
+  /** Moves the label from its point on the line. */
+  readonly labelOffset?: Position | undefined;
 }
 
 /** An item of a drawing that isn't a component or a group. */

@@ -9,8 +9,8 @@ import type { ImportedGraph } from "../imported-graph.ts";
 export interface ImageToRedraw {
   /** The file, in base64. */
   readonly data: string;
-  /** The longest side at which the original shows it, in pixels. */
-  readonly drawnSide: number;
+  /** The longest side to give it, in pixels. It's sharp at twice the size that the original shows. */
+  readonly side: number;
   /** Its share of the bytes that a design has for images. */
   readonly maxBytes: number;
 }
@@ -24,6 +24,7 @@ export function toDesignImage(data: string): DesignImage | null {
 
 /** A smaller image would be unrecognizable. */
 const minRedrawnBytes = 5_000;
+const minRedrawnSide = 256;
 
 /** Returns at most as many images as a design can have. */
 export function findImagesToRedraw({ components, decorations = [] }: ImportedGraph): readonly ImageToRedraw[] {
@@ -34,7 +35,8 @@ export function findImagesToRedraw({ components, decorations = [] }: ImportedGra
   const usesByImage = [...groupBy(items, ({ image }) => image)];
   const found = usesByImage.flatMap(([data, uses]) => {
     if (data === undefined || toDesignImage(data) !== null) return [];
-    return { data, drawnSide: maxOf(uses, ({ box }) => Math.max(box.width, box.height), 0) };
+    const drawnSide = maxOf(uses, ({ box }) => Math.max(box.width, box.height), 0);
+    return { data, side: clamp(Math.round(2 * drawnSide), minRedrawnSide, limits.imageSide) };
   });
   const kept = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
   const redrawn = found.slice(0, limits.images);

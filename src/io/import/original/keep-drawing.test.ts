@@ -87,6 +87,27 @@ describe("draw.io", () => {
     );
   });
 
+  test("keeps a caption's alignment, and each label's place beside a line", () => {
+    const label = (id: string, text: string, geometry: string) =>
+      `<mxCell id="${id}" value="${text}" style="edgeLabel;align=center;verticalAlign=middle" vertex="1" parent="line">` +
+      `<mxGeometry relative="1" as="geometry" ${geometry}</mxGeometry></mxCell>`;
+    const beside = [
+      mxVertex("a", "Resize\nimages", [0, 0, 60, 60], `${aws("lambda")}align=left;spacingTop=12`),
+      mxVertex("b", "Postgres", [460, 0, 120, 60]),
+      mxEdge("line", "a", "b"),
+      label("query", "writes", 'x="-0.5" y="20">'),
+      label("port", "port 5432", 'x="0.5"><mxPoint x="10" y="15" as="offset"/>'),
+    ];
+    const source: Written[] = [
+      ["Resize", 12, 2, 86],
+      ["images", 12, 2, 100],
+      ["Postgres", 12, 520, 30],
+      ["writes", 11, 160, 10],
+      ["port 5432", 11, 370, 45],
+    ];
+    expectTexts(importText("a.drawio", mxModel(beside)).design, source, scale);
+  });
+
   test("attaches types and names to the items that it draws", () => {
     expect([...design.nodes.values()].map(({ name, kind }) => `${name}: ${kind}`)).toEqual([
       "Private subnet: network",
@@ -175,9 +196,7 @@ test("keeps the texts in an Excalidraw frame and box apart, at their own sizes",
       ],
     },
   ];
-  const { design } = importText("board.excalidraw", JSON.stringify({ type: "excalidraw", elements }), {
-    ratePerSecond: 0,
-  });
+  const { design } = importText("board.excalidraw", JSON.stringify({ type: "excalidraw", elements }));
   expect(design.edges.has("api-to-postgres")).toBe(true);
   expectTexts(
     design,
@@ -190,4 +209,18 @@ test("keeps the texts in an Excalidraw frame and box apart, at their own sizes",
     ],
     0.8,
   );
+});
+
+test("shows an Excalidraw image in front of the filled box that it's grouped with", () => {
+  const pixel = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+  const image = { type: "image", fileId: "logo", strokeColor: "transparent", backgroundColor: "transparent" };
+  const grouped = { groupIds: ["card"], x: 0, y: 0, width: 100, height: 100 };
+  const elements = [
+    { id: "box", type: "rectangle", backgroundColor: "#ffc9c9", ...grouped },
+    { id: "logo", ...image, ...grouped, width: 50 },
+    { id: "name", type: "text", text: "Redis", ...grouped, y: 70, height: 25 },
+  ];
+  const files = { logo: { dataURL: `data:image/png;base64,${pixel}` } };
+  const { design } = importText("a.excalidraw", JSON.stringify({ type: "excalidraw", elements, files }));
+  expect(renderSvg(design, catalog, null, { theme: "light", withSource: false })).toMatch(/#ffc9c9.*<image/s);
 });

@@ -49,6 +49,7 @@ export function alongLine(plain: DesignEdge, line: DrawnLine, design: Design, pl
       line.course.map((point) => canvas.point(point)),
       source,
       target,
+      canvas.offset(line.labelOffset),
     ),
   };
   return edge.line === "elbow" ? omit(edge, "line") : edge;
@@ -76,6 +77,6 @@ export function toArrowAnnotation(line: DrawnLine, { canvas, ids, boxes }: Place
     ...definedFields({ colour }),
     ...directStyleOf({ ...path, points: path.points.map((point) => canvas.point(point)) }),
     ends: [tail.end, head.end],
-    course: toCourse(course, tail.box, head.box),
+    course: toCourse(course, tail.box, head.box, canvas.offset(line.labelOffset)),
   };
 }

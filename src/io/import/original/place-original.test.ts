@@ -134,7 +134,7 @@ test("shows an embedded SVG once it's redrawn", () => {
   const style = `shape=image;verticalLabelPosition=bottom;image=data:image/svg+xml,${svg}`;
   const text = mxModel([api, mxVertex("auth", "Auth", [400, 0, 60, 90], style), mxEdge("ask", "api", "auth")]);
   const graph = readOrThrow(readGraph, text);
-  expect(findImagesToRedraw(graph)).toEqual([{ data: svg, drawnSide: 90, maxBytes: 300_000 }]);
+  expect(findImagesToRedraw(graph)).toEqual([{ data: svg, side: 256, maxBytes: 300_000 }]);
   const redrawn = withRedrawnImages(graph, new Map([[svg, pixel]]));
   const built = buildImport({ graph: redrawn, formats: [], files: [{ path: "a.drawio", text }] }, {});
   const { nodes, images } = required(built.ok ? built.value.design : undefined, "a design");

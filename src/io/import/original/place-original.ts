@@ -1,12 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
-import type { Annotation, Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
-import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import type { Annotation, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import { type Box, offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { formatImageSize, mergeImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import { addTo, definedFields, keyBy } from "#src/core/util/collections.ts";
+import { addTo, keyBy } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type BuiltNode, type Layer, warnIfShortened } from "../build-nodes.ts";
 import type { Link } from "../orient-connections.ts";
@@ -51,7 +50,9 @@ export function placeOriginal(
     if (edge === undefined || line === undefined) continue;
     // A line that stands for several connections shows its label once.
     const isFirst = arrows.delete(line);
-    edges.set(id, toDrawnEdge(edge, link, isFirst ? line : { ...line, text: "" }, design, layout));
+    const { step } = link.connection;
+    const numbered = step === undefined ? edge : { ...edge, steps: [step] };
+    edges.set(id, alongLine(numbered, isFirst ? line : { ...line, text: "" }, design, layout));
   }
   for (const line of arrows) layout.addAnnotation(line, toArrowAnnotation(line, layout));
 
@@ -64,20 +65,6 @@ export function placeOriginal(
   const all = [...design.annotations.values(), ...layout.annotations];
   const annotations = keyBy(rows.limit(all, limits.annotations, "annotations"), ({ id }) => id);
   return { ...design, nodes, edges, annotations, images: images.design.images };
-}
-
-function toDrawnEdge(
-  edge: DesignEdge,
-  { connection }: Link,
-  line: DrawnLine,
-  design: Design,
-  placed: Placed,
-): DesignEdge {
-  const { step } = connection;
-  const { dash, ...drawn } = alongLine({ ...edge, ...(step !== undefined && { steps: [step] }) }, line, design, placed);
-  // Dashes that made the call async follow its mode.
-  const showsMode = dash === "dashed" && !edge.drawnOnly && edgeSettingsOf(edge).mode === "asynchronous";
-  return { ...drawn, ...(!showsMode && definedFields({ dash })) };
 }
 
 /** Collects the nodes and annotations of a drawing. Add a group or a component before what's in it. */

@@ -7,7 +7,7 @@ import { isShape } from "#src/core/design/style/shapes.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { CanvasTransform } from "./canvas-transform.ts";
-import type { DrawnAppearance, DrawnStroke } from "./drawn-items.ts";
+import type { BoxLook, DrawnAppearance, DrawnStroke } from "./drawn-items.ts";
 
 /** An annotation that has no ID or position yet. */
 export type Unplaced = Omit<Annotation, "id">;
@@ -32,15 +32,19 @@ export function withAppearance(
     ...(text === "" && { nameSide: "none" }),
     ...(text !== "" && nameText !== name && { drawnName: { name, text: nameText } }),
   };
-  if (node.cardStyle === "icon") return { nameSide: textSide, ...drawn, ...iconLookOf(look) };
+  if (node.cardStyle === "icon") return { nameSide: textSide, ...drawn, ...iconLookOf(appearance, canvas) };
   const outlined = { ...drawn, ...look, ...definedFields({ highlight: color }) };
   if (isShape(node)) return outlined;
   return { ...outlined, outline, ...(kindDirectory.isContainer(node.kind) && { icon: iconId ?? "none" }) };
 }
 
-/** An icon has its own colors, and `nameSide` places its text. */
-function iconLookOf({ fontSize, descriptionSize, textColor, bold, noWrap, zIndex }: DrawnAppearance["look"]) {
-  return definedFields({ fontSize, descriptionSize, textColor, bold, noWrap, zIndex });
+/** An icon has its own colors, so these are for its text. */
+function iconLookOf({ look, captionLook }: DrawnAppearance, canvas: CanvasTransform): Omit<BoxLook, "color"> {
+  const { fontSize, descriptionSize, textColor, bold, noWrap, zIndex } = look;
+  return canvas.look({
+    ...definedFields({ fontSize, descriptionSize, textColor, bold, noWrap, zIndex }),
+    ...captionLook,
+  });
 }
 
 /** Returns null if the item shows nothing. */
@@ -56,7 +60,7 @@ export function toBoxAnnotation(
     return { type: "image", image: imageId, ...content, ...definedFields({ zIndex: look.zIndex }) };
   if (isIcon && (imageId ?? icon) !== undefined) {
     const artwork = definedFields({ icon, image: imageId });
-    return { type: "text", shape, nameSide: textSide, ...artwork, ...content, ...iconLookOf(look) };
+    return { type: "text", shape, nameSide: textSide, ...artwork, ...content, ...iconLookOf(appearance, canvas) };
   }
   const styled = { ...content, ...omit(look, "color"), ...definedFields({ colour: look.color }) };
   if (type === "text") return text === "" ? null : { type, ...styled };
