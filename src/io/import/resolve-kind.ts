@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOfKind } from "#src/analysis/appearance/products-of.ts";
 import { matchNames } from "#src/analysis/inference/names/match-names.ts";
-import { parseName, productsIn } from "#src/analysis/inference/names/parse-name.ts";
+import { namesStaticSite, parseName, productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -39,8 +39,8 @@ export function resolveKind(component: ImportedComponent): ResolvedKind {
   const kind = declared ?? chooseKind(hints, named, fallback, name) ?? "undecided";
   const product = hints.flatMap(({ products }) => products).find((entry) => runs(kind, entry))?.spelling;
   // A server icon or a language doesn't say whether the code serves requests, nor a cylinder whether Redis is a broker.
-  const isOpen =
-    kind === "worker" ? hints.every((hint) => hint.kind !== kind) : kind === "cache" && clues !== undefined;
+  const hasSeveralUses = clues !== undefined && (kind === "cache" || namesStaticSite(name));
+  const isOpen = kind === "worker" ? hints.every((hint) => hint.kind !== kind) : hasSeveralUses;
   const isGuessed = declared === null && ((fallback === null && hints.length === 0) || (isOpen && named === kind));
   return { kind, ...definedFields({ product }), isGuessed };
 }

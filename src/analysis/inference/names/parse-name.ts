@@ -1,10 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { databaseKinds, kindsWhere, messageBrokerKinds, serviceHostKinds } from "#library/families.ts";
+import { databaseKinds } from "#library/families.ts";
 import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { roleOf } from "../sketch.ts";
 import { matchNames, type NameMatch } from "./match-names.ts";
 import { isSelfHostedModel } from "./model-settings.ts";
+import { dataStores, isGeneric, namesPages, productSetsType, runtimes, wordSet } from "./product-sets-type.ts";
 
 export interface ParsedName {
   /** The component type, or null if the name doesn't determine one. */
@@ -91,9 +92,9 @@ function splitSegments(name: string): Segment[] {
  */
 function splitAtPreposition(words: readonly string[]): Segment[] {
   const whole = toSegment(words);
-  if (whole.matches.length === 1) return [whole];
+  const phrases = new Set(whole.matches.map(({ text }) => text));
   for (const [index, word] of words.entries()) {
-    if (index === 0 || !prepositions.has(word)) continue;
+    if (index === 0 || !prepositions.has(word) || !phrases.has(word)) continue;
     const head = toSegment(words.slice(0, index));
     const entry = decide(head.matches);
     if (entry !== null && entry.kind !== "client") return [head, toSegment(words.slice(index))];
@@ -125,7 +126,7 @@ function decideSegments([head, ...qualifiers]: readonly Segment[]): NameEntry | 
     if (entry === null || isContainer(entry)) {
       // In "Checkout (Kubernetes)", the qualifier names the platform, not the component type.
       if (!isUnrelated && qualifier.kind !== "orchestrator") return qualifier;
-    } else if (refines(qualifier, entry, matches)) return qualifier;
+    } else if (productSetsType(qualifier, entry, matches)) return qualifier;
     else if (!isUnrelated && overridesHead(qualifier, entry, matches)) return qualifier;
   }
   return entry;
@@ -159,7 +160,8 @@ function decide(matches: readonly NameMatch[]): NameEntry | null {
     (billed.kind === "stream-processor" || !/^(?:server|source|container)$/.test(roleOf(billed.kind)))
   )
     return billed;
-  if (isGeneric(entry)) return refineGeneric(entry, before, matches);
+  const refined = refine(entry, matches);
+  if (refined !== undefined) return refined;
   // "db-users" and "Postgres customers" are data stores, even though "user" and "customer" usually mean a client.
   const store = entry.spelling === "user" || entry.spelling === "customer" ? decideByPrefix(null, before) : null;
   return store !== null && dataStores.has(store.kind) ? store : entry;
@@ -191,25 +193,20 @@ function decideUnit(unit: NameEntry, before: readonly NameMatch[]): NameEntry {
   return isDatabaseUnit && (databaseKinds.has(owner.kind) || owner.kind === "shard") ? unit : owner;
 }
 
-/**
- * Returns true if a product name overrides this word's type. In "Lambda resizer", "Lambda" overrides the worker noun.
- */
-function isGeneric({ nameClass, kind }: NameEntry): boolean {
-  return nameClass === "generic" || (nameClass === "noun" && kind === "worker");
-}
-
-function refineGeneric(generic: NameEntry, before: readonly NameMatch[], phrase: readonly NameMatch[]): NameEntry {
+/** Returns the earlier term that says more about the type than a phrase's last word does. */
+function refine(word: NameEntry, phrase: readonly NameMatch[]): NameEntry | undefined {
+  const [last, ...before] = phrase;
   for (const [index, match] of before.entries()) {
     const entry = decidingEntry(match, phrase);
     if (entry === undefined) continue;
-    if (refines(entry, generic, [match])) return entry;
-    if (index > 0) continue;
-    if (generic.kind === "service" && isServedBy(entry, generic)) return entry;
+    if (productSetsType(entry, word, [match], last?.isPlural)) return entry;
+    if (index > 0 || !isGeneric(word)) continue;
+    if (word.kind === "service" && isServedBy(entry, word)) return entry;
     // A more specific data store word wins, as in "NoSQL DB" and "replica DB".
     const isSpecific = entry.nameClass === "noun" || entry.kind === "read-replica" || entry.kind === "shard";
-    if (isSpecific && dataStores.has(generic.kind) && dataStores.has(entry.kind)) return entry;
+    if (isSpecific && dataStores.has(word.kind) && dataStores.has(entry.kind)) return entry;
   }
-  return generic;
+  return undefined;
 }
 
 /**
@@ -224,36 +221,13 @@ function isServedBy(entry: NameEntry, { spelling }: NameEntry): boolean {
   return spelling === "server" && (isInfrastructure || entry.spelling === "database" || entry.kind === "worker");
 }
 
-const dataStores = new Set([...databaseKinds, ...wordSet("cache read-replica shard object-storage file-storage")]);
-const brokers = new Set([...messageBrokerKinds, "dead-letter-queue"]);
-const runtimes = new Set([...serviceHostKinds, "stream-processor"]);
-
-/** Each pair lists the component types of generic words, then the product types that can override them. */
-const families: readonly (readonly [generics: ReadonlySet<string>, products: ReadonlySet<string>])[] = [
-  [dataStores, new Set([...dataStores, ...wordSet("block-storage consensus-store secrets-store stream")])],
-  [brokers, brokers],
-  [wordSet("service client"), runtimes],
-  [wordSet("worker"), wordSet("worker serverless-function stream-processor")],
-  [
-    wordSet("api-gateway reverse-proxy"),
-    wordSet(
-      "api-gateway load-balancer reverse-proxy forward-proxy service-mesh-proxy shard-router connection-pooler websocket-gateway cdn serverless-function",
-    ),
-  ],
-  [wordSet("external-api"), kindsWhere(({ id, role }) => role === "external" || id === "authentication-service")],
-];
-
-function refines(product: NameEntry, generic: NameEntry, matches: readonly NameMatch[]): boolean {
-  if (!isGeneric(generic) || product.nameClass !== "product") return false;
-  // Keep the generic type if the product has a preset for it. NGINX is a reverse proxy, but "NGINX gateway" is a
-  // gateway.
-  const servesAsGeneric = ({ kind, scope }: NameEntry): boolean => kind === generic.kind && scope === "preset-only";
-  if (matches.some(({ entries }) => entries.some(servesAsGeneric))) return false;
-  return families.some(([generics, products]) => generics.has(generic.kind) && products.has(product.kind));
-}
-
 const typePrefixes = wordSet("db svc service api lb");
-const agentNoun = /(?:[^d]er|or|^bot|^integration)s?$/;
+const agentNoun = /(?:[eo]r|^bot|^integration)s?$/;
+/** These end like agent nouns, but name data. */
+const dataNoun = /^(?:order|folder|header|reminder|tender|counter|number|offer|transfer|voucher|error)s?$/;
+
+/** In "Redis driver locations", the people only say whose data it is. "Redis client library" is code. */
+const namesOwner = ({ kind, spelling }: NameEntry): boolean => kind === "client" && !/^(?:client|SDK)$/.test(spelling);
 
 /**
  * Handles names that put the type first, such as "Redis sessions", "db-users", and "сервис заказов". A name that ends
@@ -261,10 +235,15 @@ const agentNoun = /(?:[^d]er|or|^bot|^integration)s?$/;
  * authorizer").
  */
 function decideByPrefix(unknown: NameMatch | null, before: readonly NameMatch[]): NameEntry | null {
-  const isAgent = agentNoun.test(unknown?.text ?? "");
+  const lastWord = unknown?.text ?? "";
+  const isAgent = agentNoun.test(lastWord) && !dataNoun.test(lastWord);
   const entries = before.map((match) => match.entries.find(({ scope }) => scope === "last-word"));
-  const nearest = entries.find((entry) => entry !== undefined && !isContainer(entry));
-  if (nearest?.nameClass === "product") return !isAgent || runtimes.has(nearest.kind) ? nearest : null;
+  const terms = entries.flatMap((entry) => (entry === undefined || isContainer(entry) ? [] : entry));
+  const nearest = terms.find((term) => term.nameClass === "product" || !namesOwner(term));
+  if (nearest?.nameClass === "product") {
+    if (!isAgent) return nearest;
+    return terms.find(({ nameClass, kind }) => nameClass === "product" && runtimes.has(kind)) ?? null;
+  }
   const [first, text] = [entries.at(-1), before.at(-1)?.text ?? ""];
   if (first === undefined || isContainer(first)) return null;
   const isHeadFirstLanguage = first.isTranslation && /^[\p{sc=Latin}\p{sc=Cyrillic}]/u.test(text);
@@ -275,8 +254,10 @@ function isContainer({ kind }: NameEntry): boolean {
   return kindDirectory.isContainer(kind);
 }
 
-function wordSet(words: string): ReadonlySet<string> {
-  return new Set(words.split(/\s+/));
+/** Returns true for a bucket that's named for the pages that it hosts, such as "S3 frontend". */
+export function namesStaticSite(name: string): boolean {
+  const { kind, entries } = parseName(name);
+  return kind === "object-storage" && entries.some(namesPages);
 }
 
 /** Returns the products that a text mentions, whether or not they decide its type. */

@@ -41,6 +41,52 @@ const cases = Object.entries(namesByKind).flatMap(([kind, names]) => names.split
 
 test.each(cases)("recognizes %j as %s", (name = "", kind) => expect(recognizeName(name).kind).toBe(kind));
 
+const jobsByProduct: Readonly<Record<string, string>> = {
+  S3: "static website; frontend; web hosting; event log; access logs",
+  MinIO: "media server; file server",
+  CloudFront: "web app; image cache",
+  Flink: "SQL",
+  Athena: "SQL",
+  SQS: "job store; email jobs",
+  Postgres: "search index; vector store",
+  Redis: "driver locations; counters",
+  Lambda: "auth; webhook handler; S3 uploader",
+};
+
+test.each(Object.entries(jobsByProduct))(
+  "keeps the type of %s if the other words describe its job",
+  (product, jobs) => {
+    for (const job of jobs.split("; "))
+      expect(recognizeName(`${product} ${job}`).kind, job).toBe(recognizeName(product).kind);
+  },
+);
+
+test("gives a user of any data product the type that it has without the product", () => {
+  const products = nameEntries.filter(
+    ({ nameClass, scope, kind }) =>
+      nameClass === "product" && scope === "last-word" && /store|broker|cache/.test(catalog.get(kind)?.role ?? ""),
+  );
+  expect(products.length).toBeGreaterThan(100);
+  for (const user of ["consumer", "uploader", "client", "cleanup job", "upload service", "private endpoint"]) {
+    const misread = products.filter(
+      ({ spelling }) => recognizeName(`${spelling} ${user}`).kind !== recognizeName(user).kind,
+    );
+    expect(misread, user).toEqual([]);
+  }
+});
+
+test.each([
+  ["Airflow DB", "relational-database"],
+  ["Flink state store", "key-value-store"],
+  ["Lambda DLQ", "dead-letter-queue"],
+  ["Postgres backup bucket", "object-storage"],
+  ["Postgres WAL", "stream"],
+  ["ALB logs", "log-pipeline"],
+  ["Go API gateway", "api-gateway"],
+])("recognizes %j as %s, because the product can't do that job", (name, kind) =>
+  expect(recognizeName(name).kind).toBe(kind),
+);
+
 test.each([
   ["Amazon Simple Queue Service", "SQS"],
   ["Amazon Simple Notification Service", "SNS"],

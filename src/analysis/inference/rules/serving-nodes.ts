@@ -1,6 +1,6 @@
 import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { parseName } from "../names/parse-name.ts";
+import { namesStaticSite, parseName } from "../names/parse-name.ts";
 import {
   depthsFrom,
   forwards,
@@ -44,6 +44,9 @@ export function servesRequests(node: SketchNode): boolean {
     incoming.length > 0 && incoming.every(({ source }) => forwards(source) && !isBackingKind(source.kind));
   const hasDatabase = outgoing.some(({ target }) => /^(?:relational|document|key-value)/.test(target.kind));
   if (isStore(node) && isFront && hasDatabase && !isProduct(node) && !hasAny(name, storeNouns)) return true;
+  // A bucket only sends events, so a call to an API comes from the pages that it hosts.
+  if (kind === "object-storage" && namesStaticSite(title))
+    return outgoing.some(({ target }) => target.role === "router" || target.kind === "service");
   // Any cluster can have a master. A database's master has replicas, and no workers.
   if (/^(?:master|leader)\b[ \d]*$/i.test(title))
     return outgoing.length > 0 && outgoing.every(({ target }) => isService(target) || isCoordinator(target));

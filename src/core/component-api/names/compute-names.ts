@@ -4,7 +4,7 @@ export const computeNames: NameRows = {
   service: [
     generic("service, microservice, API, server, application, backend|back end, svc, srv, endpoint"),
     nouns(`app server, application server, app service, monolith, engine, portal, producer, publisher, REST, gRPC,
-      GraphQL API, GraphQL server, CDN origin, controller, webhook handler, webhook receiver`),
+      GraphQL API, GraphQL server, CDN origin, controller, webhook handler, webhook receiver, MCP server`),
     units("node, instance, pod, container, tier, dyno, origin"),
     products("Django, Flask, Gunicorn, uWSGI, Python", "Django or Flask, 4 processes"),
     products("FastAPI, Uvicorn, Starlette, aiohttp, Sanic, Litestar", "Django or Flask, 4 processes", "fastapi"),
