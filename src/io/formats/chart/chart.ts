@@ -1,4 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
+import type { Shape } from "#src/core/design/style/style.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
@@ -30,7 +31,8 @@ export interface ChartNode extends TypeClues, Pick<ImportedComponent, "key" | "s
   subtitle?: string | undefined;
   description?: string | undefined;
   link?: string | undefined;
-  skipped?: string | undefined;
+  /** The names of the tables in a database, which its card lists. */
+  contents?: readonly string[];
   sizes?: ImportedComponent["sizes"];
   settings?: ImportedComponent["settings"];
 }
@@ -139,6 +141,11 @@ export function setLabel(node: ChartNode, label: string): void {
   node.subtitle = below.join("\n");
   node.technology ??= technology;
   node.tags = [...tags, ...(node.tags ?? [])].slice(0, 20);
+}
+
+/** Keeps a node in the diagram without a type or traffic. */
+export function setPlainShape(node: ChartNode, shape: Shape = "rectangle"): void {
+  Object.assign(node, { kind: "undecided", shape });
 }
 
 const shapeKinds: PatternTable<ShapeKind> = [

@@ -3,7 +3,7 @@ import { addTo, definedFields, groupBy, joinNonEmpty } from "#src/core/util/coll
 import { indexBy } from "../../import/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { readSizes, withoutCount } from "../drawing/read-sizes.ts";
-import type { Chart, ChartNode } from "./chart.ts";
+import { type Chart, type ChartNode, setPlainShape } from "./chart.ts";
 import { parseIconName } from "./parse-icon-name.ts";
 import { maxNameLength } from "./split-name.ts";
 
@@ -22,16 +22,20 @@ export function toGraph(chart: Chart): ImportedGraph {
     node.kind === undefined &&
     !connectedParents.has(node) &&
     (node.shapeKind !== undefined || (!parents.has(node) && connected.has(node.key)));
+  const singles = new Set([...chart.nodes.values()].filter(isSingle));
   const isLayoutOnly = (node: ChartNode): boolean =>
     node.isGroup && node.name === "" && node.kind === undefined && !connected.has(node.key);
   const members = indexBy(ancestors, ([node, above]) => (node.isGroup ? [] : above));
+  const contents = indexBy(ancestors, ([, above]) => above.filter((group) => singles.has(group)));
+  for (const [node, above] of ancestors) {
+    const isLegend = above.some((group) => group.isGroup && legendTitle.test(group.name));
+    if (isLegend && node.kind === undefined && (!node.isGroup || singles.has(node))) setPlainShape(node);
+  }
   const components = [...ancestors]
-    .filter(([node, above]) => !isLayoutOnly(node) && !above.some(isSingle))
+    .filter(([node, above]) => !isLayoutOnly(node) && !above.some((group) => singles.has(group)))
     .map(([node, above]): ImportedComponent => {
-      const isGroup = node.isGroup && !isSingle(node);
+      const isGroup = node.isGroup && !singles.has(node);
       const parent = above.find((group) => !isLayoutOnly(group));
-      const isLegend = [node, ...above].some((group) => group.isGroup && legendTitle.test(group.name));
-      const skipped = isLegend && node.kind === undefined ? "Part of the legend" : node.skipped;
       const store = above.find(({ shapeKind }) => shapeKind !== undefined);
       const { key, at, kind, technology, subtitle, settings, shape } = node;
       const description = isGroup ? joinNonEmpty([subtitle, node.description], "\n") : node.description;
@@ -46,16 +50,20 @@ export function toGraph(chart: Chart): ImportedGraph {
         icon: parseIconName(node.icon ?? ""),
         frame: parent?.name,
       };
+      const lines = isGroup
+        ? []
+        : [subtitle, ...(node.contents ?? []), ...(contents.get(node) ?? []).map(([{ name }]) => name)];
+      const caption = joinNonEmpty(lines, "\n");
       const name = (node.name === "" && !isGroup && !shape ? key : node.name).slice(0, limits.labelLength);
       return {
         key,
         at,
         name: kind === undefined ? withoutCount(name, sizes) : name,
         ...(isGroup ? { isGroup } : kind === undefined ? { clues } : technology && { hints: [technology] }),
-        ...(subtitle && !isGroup && { subtitle }),
+        ...(caption && { subtitle: caption }),
         ...(description && { description }),
         ...(node.link && { link: node.link }),
-        ...definedFields({ parent: parent?.key, kind, skipped, sizes, settings, shape }),
+        ...definedFields({ parent: parent?.key, kind, sizes, settings, shape }),
       };
     });
   const { title, notes, views, warnings, sequence, isExport } = chart;

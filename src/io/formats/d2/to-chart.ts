@@ -47,6 +47,8 @@ export function toChart(tree: ShapeTree): Chart {
     setLabel(node, label);
     node.description = parseLabel(tree.get(shape, "tooltip") ?? "");
     node.link = tree.get(shape, "link");
+    if (isDatabase(shape))
+      node.contents = [...shape.children.values()].map((table) => parseLabel(tree.get(table, "label") ?? table.id));
     setShape(node, isDatabase(shape) ? "database" : form);
     node.isExternal = /external|third.?party/i.test(shape.attributes.get("class") ?? "");
     if (/\b(?:aws|amazon|azure|gcp)/i.test(icon.slice(icon.lastIndexOf(".com/") + 1))) node.icon = icon;

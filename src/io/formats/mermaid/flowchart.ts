@@ -5,7 +5,15 @@ import { keyBy } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
-import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel, setShape } from "../chart/chart.ts";
+import {
+  type Chart,
+  type ChartConnection,
+  type ChartNode,
+  checkDepth,
+  setLabel,
+  setPlainShape,
+  setShape,
+} from "../chart/chart.ts";
 import {
   markUnconditionalCalls,
   readCaption,
@@ -114,7 +122,7 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
 
   function addClass(node: ChartNode, className: string): void {
     const shape = shapes.find((name) => name === className);
-    if (chart.isExport && shape) Object.assign(node, { kind: "undecided", shape });
+    if (chart.isExport && shape) setPlainShape(node, shape);
     else if (chart.isExport) node.kind = kindsByClass.get(className) ?? node.kind;
     else if (/^(?:note|comment|annotation)/i.test(className)) notes.add(node);
     else if (/^(?:ext|external|third_?party)(?:system|service|style)?$/i.test(className)) node.isExternal = true;
@@ -242,10 +250,16 @@ export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void 
     for (const node of circles) if (!targets.has(node.key)) node.fallbackKind = "client";
     const calls = chart.connections.filter(({ isDashed, isUndirected }) => !isDashed && !isUndirected);
     const busy = new Set(calls.flatMap(({ source, target }) => [source, target]));
-    for (const { key, name, subtitle = "", isGroup } of notes) {
+    const connected = new Set(chart.connections.flatMap(({ source, target }) => [source, target]));
+    for (const node of notes) {
+      const { key, name, subtitle = "", isGroup } = node;
       if (isGroup || busy.has(key) || name === key) continue;
-      chart.addNote(`${name}\n${subtitle}`);
-      chart.nodes.delete(key);
+      // An annotation can't have a line.
+      if (connected.has(key)) setPlainShape(node);
+      else {
+        chart.addNote(`${name}\n${subtitle}`);
+        chart.nodes.delete(key);
+      }
     }
     const { 0: first, length: count } = skippedLines;
     const subject = count === 1 ? "1 line that isn't" : `${count} lines that aren't`;

@@ -103,9 +103,14 @@ describe("flowchart", () => {
     expect(componentsOf(chart)).toContain("VPC/Zone B/Postgres standby: read-replica");
   });
 
-  test("skips a legend, and drops a subgraph that has no title", () => {
+  test("keeps a legend, and drops a subgraph that has no title", () => {
     const chart = flowchart('subgraph row [" "]\napi --> redis\nend\nsubgraph Legend\nx[Database]\nend');
-    expect(componentsOf(chart)).toEqual(["api: service", "redis: cache"]);
+    expect(componentsOf(chart)).toEqual([
+      "api: service",
+      "redis: cache",
+      "Legend: boundary",
+      "Legend/Database: undecided",
+    ]);
   });
 
   test("skips the prose around a chart that lost its fence, and reports the line", () => {

@@ -6,6 +6,7 @@ import { folderOf, joinPath } from "../../import/paths.ts";
 import { type Chart, checkDepth } from "../chart/chart.ts";
 import { removeQuotes } from "../chart/label.ts";
 import { describeMissingFile, type SourceLine, splitLines } from "../chart/source-lines.ts";
+import { withoutCreole } from "./statements.ts";
 
 /** The first and last lines of the blocks that have no components. */
 const ignoredBlocks: PatternTable<RegExp> = [
@@ -23,6 +24,8 @@ const ignoredBlocks: PatternTable<RegExp> = [
 
 /** Matches the files of the standard library and of icon sets, which only define macros. */
 const libraryPath = /^<|:\/\/|\$|C4|^\w*(?:puml|icon|url|font|sprite)\w*\//i;
+/** Matches the text in `note "Text" as N` and `note left of A : Text`. */
+const oneLineNote = /(?<=^note ")[^"]*|(?<=(?<!:):)(?!:).*/i;
 const maxLineLength = 4000;
 
 /**
@@ -49,12 +52,19 @@ export function preprocess(
 
   const read = (source: readonly SourceLine[], depth: number): void => {
     let blockEnd: RegExp | undefined;
+    let noteLines: string[] | undefined;
     for (const { text, at } of withoutComments(source)) {
       if (blockEnd !== undefined) {
-        if (blockEnd.test(text)) blockEnd = undefined;
+        if (blockEnd.test(text)) {
+          chart.addNote(withoutCreole(noteLines?.join("\n") ?? ""));
+          blockEnd = undefined;
+        } else noteLines?.push(text);
         continue;
       }
       blockEnd = matchRow(ignoredBlocks, text);
+      const isNote = /^[hr]?note /i.test(text);
+      noteLines = isNote ? [] : undefined;
+      if (isNote && blockEnd === undefined) chart.addNote(withoutCreole(oneLineNote.exec(text)?.[0] ?? ""));
       const [, path] = /^!include(?:url|_once|_many)? ([^!]+)/.exec(text) ?? [];
       const [, name, value = ""] =
         /^!(?:define (?=\w+ )|(?:global |local )?(?=\$?\w+ ?\??=))(\$?\w+) ?(?:\??=)?(.*)/.exec(text) ?? [];

@@ -10,8 +10,8 @@ test.each([
   ["[A] -[hidden]- [B]", []],
   ["database db\n[API] as api\ndb -- api", ["API → db"]],
   ['component "Order API" as api\n[Web] --> [Order API]', ["Web → Order API"]],
-  ["interface HTTP\nHTTP - [API]\n[Web] ..> HTTP", ["Web → API"]],
-  ["node Host {\nportin p\n[API]\n}\n[Web] --> p\np --> [API]", ["Web → API"]],
+  ["interface HTTP\nHTTP - [API]\n[Web] ..> HTTP", ["Web → API: HTTP"]],
+  ["node Host {\nportin p\n[API]\n}\n[Web] --> p\np --> [API]", ["Web → API: p"]],
   ["[A] --> [B]\nnote as N\n[X] --> [Y]\nend note\nN .. [A]\n' [A] --> [C]\n/' [A] --> [D]\n'/", ["A → B"]],
   ["participant A\nA -> B ++ : get\nB --> A : ok\nloop 2 times\nA ->> C : job\nend", ["A → B: get", "A ⇢ C: job"]],
 ])("connects %j", (body, connections) => {

@@ -1,6 +1,7 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { applyC4Macro, type Macro, parseMacro, warnAboutUndeclared } from "../chart/c4-macros.ts";
-import { type Chart, type ChartNode, setLabel } from "../chart/chart.ts";
+import { type Chart, type ChartConnection, type ChartNode, setLabel, setPlainShape } from "../chart/chart.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import type { SourceLine } from "../chart/source-lines.ts";
 import {
@@ -61,11 +62,11 @@ export function readStructure(chart: Chart, lines: readonly SourceLine[]): void 
 
   function declare(declaration: Declaration, opensBlock: boolean, at: SourceLocation): void {
     const { keyword, key, label } = declaration;
-    if (keyword === "label" && !opensBlock) notes.add(key);
     const node = chart.declare(key.trim() || `group ${chart.nodes.size}`, at);
     if (opensBlock) chart.open(node, at);
     node.at = at;
     describeNode(node, declaration);
+    if (keyword === "label" && !opensBlock) setPlainShape(node);
     if (!keys.has(label)) keys.set(label, node.key);
     if (keyword === "interface" || keyword === "circle") interfaces.add(key);
     if (keyword.startsWith("port") && node.parent !== undefined) owners.set(key, node.parent);
@@ -128,12 +129,28 @@ export function readStructure(chart: Chart, lines: readonly SourceLine[]): void 
       ])
         if (owners.has(port) && owners.get(port) === nodes.get(member)?.parent) owners.set(port, member);
     }
-    for (const [index, { source, target, ...connection }] of connections.entries())
+    const isOwnerLine = ({ source, target }: ChartConnection): boolean =>
+      owners.get(source) === target || owners.get(target) === source;
+    const used = new Set(connections.flatMap((each) => (isOwnerLine(each) ? [] : [each.source, each.target])));
+    // A call through a port or an interface shows its name. One that nothing uses has no call to show it on.
+    for (const key of owners.keys()) {
+      const node = nodes.get(key);
+      if (node === undefined || node.isGroup || used.has(key)) continue;
+      setPlainShape(node, "ellipse");
+      owners.delete(key);
+    }
+    for (const [index, { source, target, label, ...connection }] of connections.entries()) {
+      const ports = [source, target].flatMap((key) => (owners.has(key) ? (nodes.get(key)?.name ?? []) : []));
+      const via = unique(ports)
+        .filter((name) => !label?.includes(name))
+        .join(", ");
       connections[index] = {
         ...connection,
         source: owners.get(source) ?? source,
         target: owners.get(target) ?? target,
+        label: label && via ? `${label} (${via})` : label || via,
       };
+    }
     for (const key of [...owners.keys(), ...notes]) if (nodes.get(key)?.isGroup === false) nodes.delete(key);
   }
 

@@ -1,5 +1,5 @@
 import { groupBy } from "#src/core/util/collections.ts";
-import { Chart } from "../chart/chart.ts";
+import { Chart, setPlainShape } from "../chart/chart.ts";
 import { addNode, describeElement, describeRelationship, sizesOf } from "./describe-elements.ts";
 import { type Element, lineage, type Relationship, type Workspace } from "./workspace.ts";
 
@@ -82,7 +82,7 @@ export function drawStaticView(
     const node = addNode(chart, element, element.parent);
     node.isGroup = isExpanded(element);
     describeElement(workspace, node, element);
-    if (unrelated.size > maxUnrelatedSystems && unrelated.has(element)) node.skipped = "Has no relationships";
+    if (unrelated.size > maxUnrelatedSystems && unrelated.has(element)) setPlainShape(node);
     // A database's second instance is usually a standby, which the deployment page shows.
     if (node.shapeKind === undefined) node.sizes = sizesOf(instances.get(element) ?? []);
   }
