@@ -1,5 +1,6 @@
 import { modeledDesign, remapErrorPaths } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { baselineState } from "./baseline-state.ts";
 import type { CompiledDesign, Solver } from "./compiled-design.ts";
@@ -37,7 +38,8 @@ export function compileDesign(
 ): Result<CompiledDesign, readonly Problem[]> {
   const modeledState = { ...state, design: modeledDesign(state.design, catalog) };
   const compiled = compileModeled(modeledDesign(design, catalog), catalog, modeledState, solver);
-  return compiled.ok ? compiled : fail(remapErrorPaths(design, catalog, compiled.problem));
+  if (!compiled.ok) return fail(remapErrorPaths(design, catalog, compiled.problem));
+  return succeed({ ...compiled.value, drawnEdges: withoutShapes(design).edges });
 }
 
 function compileModeled(

@@ -1,3 +1,4 @@
+import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { EdgeStations } from "./link/edge-stations.ts";
 import type { EnforcedQuota } from "./link/quotas.ts";
@@ -8,6 +9,8 @@ import type { ScenarioState } from "./scenario.ts";
 
 export interface CompiledDesign {
   readonly resolved: ResolvedDesign;
+  /** The connections as drawn. `resolved` lacks the display-only ones. */
+  readonly drawnEdges?: Design["edges"];
   readonly model: AnalysisModel;
   /** Index of each node's server pool in `model.stations`. Null if the node serves no requests. */
   readonly stationOfNode: readonly (number | null)[];

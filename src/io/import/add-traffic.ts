@@ -15,7 +15,7 @@ import type { ParsedRate } from "../text-syntax/parsed-text.ts";
 import { planRates } from "../text-syntax/plan-rates.ts";
 import { readAmounts } from "../text-syntax/read-amounts.ts";
 import { formatRate as writeRate } from "../text-syntax/write-amounts.ts";
-import { chooseEntries, isStaff } from "./flow/choose-entries.ts";
+import { chooseEntries, entryAccessOf, isStaff } from "./flow/choose-entries.ts";
 import type { ImportChoices } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
@@ -56,7 +56,7 @@ export function addTraffic(design: Design, added: Components, choices: ImportCho
       ? node.hasJourney && !isCallback(node)
       : node.role === "source" && node.outgoing.some(({ target }) => target.role !== "source"),
   );
-  const accessOf = ({ record }: SketchNode) => added.get(record.id)?.access;
+  const accessOf = ({ record }: SketchNode) => entryAccessOf(added.get(record.id));
   const mayGuess = senders.length === 0 && rates.length > 0;
   const entries = chooseEntries(nodes, accessOf, mayGuess).map(({ record }) => record);
   const draft = new Draft(design);

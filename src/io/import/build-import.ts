@@ -47,6 +47,8 @@ const minCrowdedNodes = 12;
 /** With this many connections, the lines are hard to follow unless similar components share a card. */
 const minTangledEdges = 50;
 
+const rowPrefixOf = (layerIndex: number): string => (layerIndex === 0 ? "" : `${layerIndex}:`);
+
 /** Builds a design from a source and the user's choices, or updates `current` from them. */
 export function buildImport(
   { graph, overlays = [], projectName, files: [{ path: mainFile, isFromFolder: isFolder = false }] }: ImportSource,
@@ -56,7 +58,11 @@ export function buildImport(
   const count = sumBy([graph, ...overlays], ({ components }) => components.length);
   const refuse = (limit: number, pluralNoun: string) => fail({ ...overLimit(limit, pluralNoun), path: "$" });
   if (count > limits.nodes) return refuse(limits.nodes, "components");
-  const graphs = [graph, ...overlays].map(inferFlow);
+  const rows = new ImportRows(choices);
+  const graphs = [graph, ...overlays].map((each, index) => {
+    rows.prefix = rowPrefixOf(index);
+    return inferFlow(each, rows);
+  });
   if (sumBy(graphs, ({ journeys = [] }) => journeys.length) > limits.journeys)
     return refuse(limits.journeys, "journeys");
   if (count === 0 && (graph.notes ?? graph.decorations ?? []).length === 0 && (graph.pages?.names.length ?? 0) < 2) {
@@ -65,11 +71,10 @@ export function buildImport(
   }
   const title = toLabel(graph.title ?? "") || titleFromFileName(baseName(mainFile));
   const start = current ?? emptyDesign((isGenericName(title) && toLabel(projectName ?? "")) || title);
-  const rows = new ImportRows(choices);
   const layers: AppliedLayer[] = [];
   let design = start;
   for (const [index, layerGraph] of graphs.entries()) {
-    rows.prefix = index === 0 ? "" : `${index}:`;
+    rows.prefix = rowPrefixOf(index);
     for (const warning of layerGraph.warnings) rows.warn(warning);
     design = applyMoves(design, layerGraph, mainFile);
     const matches = matchComponents(layerGraph, design, mainFile);

@@ -18,6 +18,33 @@ export const rankOf = ({ evidenceKind = "declared" }: { readonly evidenceKind?: 
 /** Variables that give a site's own address. */
 export const publicUrlNames = /FRONT|(?:EXTERNAL|PUBLIC|SITE|WEB|APP|CLIENT|ROOT)_?(?:BASE_)?UR[LI]|^BASE_URL/i;
 
+/** The job of an item that serves no requests. `findSupportRoles` decides it. */
+export type SupportRole =
+  | "admin"
+  | "agent"
+  | "assets"
+  | "attachedFirewall"
+  | "code"
+  | "control"
+  | "dashboard"
+  | "development"
+  | "forwarder"
+  | "host"
+  | "maintenance"
+  | "network"
+  | "oneTime"
+  | "operations"
+  | "pipeline"
+  | "redirect"
+  | "registry"
+  | "scheduler"
+  | "schemas"
+  | "stateLock"
+  | "tests"
+  | "toolData"
+  | "unreferenced"
+  | "volume";
+
 /** Who can send requests to a component, according to its source. */
 export interface Access {
   /**

@@ -3,7 +3,7 @@ import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { Shape, Style } from "#src/core/design/style/style.ts";
 import type { Amounts } from "../text-syntax/parsed-text.ts";
-import type { Access, EvidenceKind } from "./evidence.ts";
+import type { Access, EvidenceKind, SupportRole } from "./evidence.ts";
 import type { Decoration, DrawnAppearance } from "./original/drawn-items.ts";
 import type { TypeClues } from "./weigh-clues.ts";
 
@@ -20,7 +20,7 @@ interface ImportedItem {
   readonly at?: SourceLocation;
   /** Set if the source only suggests the item. It gives the evidence, such as "api has a variable named STRIPE_KEY". */
   readonly guess?: string;
-  /** Set if the item is left out unless the user includes it. It gives the reason, such as "Runs once and exits". */
+  /** Set if the item is left out unless the user includes it. It gives the reason, such as "Has 0 replicas". */
   readonly skipped?: string;
   /** Applies only if the item is new to the design, so that a later import keeps the user's styles. */
   readonly style?: Style | undefined;
@@ -116,6 +116,8 @@ export interface ImportedComponent extends ImportedItem {
   readonly description?: string;
   /** Absent if the source doesn't say, as in a drawing. */
   readonly access?: Access;
+  /** A reader sets it only from a declaration, such as a Kubernetes Job or a command, and never from a name. */
+  readonly supportRole?: SupportRole;
   /** The name of its image or icon, even if that gives no type. */
   readonly software?: string | undefined;
   /** Set if it takes messages from a broker. It gives the evidence, such as "indexer runs Celery". */

@@ -137,7 +137,7 @@ export interface ParsedNode extends Amounts {
    */
   readonly imported?: Pick<
     DesignNode,
-    "kind" | "product" | "settings" | "description" | "size" | "reason" | "guessed" | "from"
+    "kind" | "shape" | "product" | "settings" | "description" | "size" | "reason" | "guessed" | "from"
   >;
   /** Another name that matches an existing component, such as "Load balancer" for "lb". */
   readonly alias?: string;

@@ -1,3 +1,6 @@
+import { fileKinds } from "#library/families.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -21,12 +24,24 @@ export function trafficCoverage(compiled: CompiledDesign): Coverage {
     const calls = kind.category === "data" ? (incoming[index] ?? []) : [];
     return calls.length > 0 && calls.every(({ source }) => source.kind.category === "support");
   };
-  const mayBeIdle = (node: ResolvedNode): boolean => isControlPlane(node) || scheduled.has(node) || isToolStore(node);
+  const drawnStores = findDrawnStores(compiled);
+  const mayBeIdle = (node: ResolvedNode): boolean =>
+    isControlPlane(node) || scheduled.has(node) || isToolStore(node) || drawnStores.has(node);
   const components = nodes.filter((node) => isComponent(node) && (visited.has(node.index) || !mayBeIdle(node)));
   const unreached = components.filter(({ index }) => !visited.has(index)).map(({ node }) => node.id);
   const total = components.length;
   const isPartial = total === 0 || unreached.length / total >= maxUnreachedFraction;
   return { reached: total - unreached.length, total, unreached, isPartial };
+}
+
+/** Returns the storage whose connections are all set to display-only, such as an image registry or a volume. */
+export function findDrawnStores({ drawnEdges, resolved }: CompiledDesign): ReadonlySet<ResolvedNode> {
+  const edges = [...(drawnEdges?.values() ?? [])];
+  const endsOf = ({ source, target }: DesignEdge): string[] => [source, target];
+  const drawnIds = new Set(edges.filter(isExplicitlyDisplayOnly).flatMap(endsOf));
+  const calledIds = new Set(edges.filter((edge) => !isExplicitlyDisplayOnly(edge)).flatMap(endsOf));
+  const isOnlyDrawn = (id: string): boolean => drawnIds.has(id) && !calledIds.has(id);
+  return new Set(resolved.nodes.filter(({ kind, node }) => fileKinds.has(kind.id) && isOnlyDrawn(node.id)));
 }
 
 function isComponent({ kind, node }: ResolvedNode): boolean {

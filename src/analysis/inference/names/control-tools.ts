@@ -11,9 +11,11 @@ export const toTermText = (name: string): string =>
 export const anyTerm = (terms: string): RegExp =>
   new RegExp(`(?:^|-)(?:${terms.replace(/\s+/g, "|").replaceAll("-", "-?")})\\d*(?:-|$)`);
 
+export const networkRuleTerms = "security-groups? nsgs? nacls? network-(?:policy|policies|acls?)";
+
 /** Autoscalers, certificate issuers, access rules, and cluster configuration. No request goes to one, in any design. */
 export const controlTools: RegExp = anyTerm(`^[hv]pa [hv]pa$ (?:horizontal-pod-|vertical-pod-)?auto-scaler
   ^(?:aws-)?auto-scaling$ ^keda karpenter lets-encrypt zerossl certbot cert(?:ificates?)?-(?:manager|authority|issuer)
-  cluster-issuer acme-(?:ca|issuer) acm$ (?:tls|ssl|acm)-cert(?:ificate)?s? security-groups? nsg nacls? network-(?:policy|policies|acls?)
+  cluster-issuer acme-(?:ca|issuer) acm$ (?:tls|ssl|acm)-cert(?:ificate)?s? ${networkRuleTerms}
   iam-(?:roles?|policy|policies) managed-identity service-account$ config-maps? secret$ (?:k8s|kubernetes|sealed|external)-secrets
   external-dns pod-disruption-budget ^pdb$ resource-quota kubelet kube-(?:scheduler|controller|state) controller-manager istiod`);

@@ -80,7 +80,8 @@ export const trafficNames: NameRows = {
     managed("Zscaler, Netskope", "Zscaler"),
   ],
   "internet-gateway": [
-    nouns("internet gateway|igw, internet, VPN, transit gateway, border router"),
+    nouns(`internet gateway|igw, internet, VPN, transit gateway, border router, private endpoint, VPC link,
+      VPC connector, peering, network interface`),
     nouns("VPN gateway", "VPN gateway"),
     managed("Direct Connect, ExpressRoute, Cloud Interconnect, PrivateLink, VPC endpoint", "AWS Transit Gateway"),
   ],

@@ -7,6 +7,7 @@ import { detectFormat } from "#src/io/files/identify-file.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { buildImport } from "../../import/build-import.ts";
 import type { GraphReader, GraphResult } from "../../import/graph-reader.ts";
+import { parseOrigin } from "../../import/provenance.ts";
 import { readGraph as readD2 } from "../d2/read-graph.ts";
 import { readGraph as readMermaid } from "../mermaid/read-graph.ts";
 import { readGraph as readPlantUml } from "../plantuml/read-graph.ts";
@@ -26,7 +27,7 @@ const languages: readonly Language[] = [
   {
     header: "flowchart LR",
     reader: readMermaid,
-    statements: "subgraph g¦a --> __proto__¦a[(Users)] -.- g¦b((web)) & a ==>|no| c-d¦end",
+    statements: "subgraph g¦a --> __proto__¦a[(Users)] -.- g¦b((web)) & a ==>|no| c-d¦Jenkins --> NSG --> a¦end",
   },
   {
     header: "architecture-beta",
@@ -79,7 +80,7 @@ function read(reader: GraphReader, text: string, files: Readonly<Record<string, 
 describe.each(languages)("$header", ({ header, footer = "", reader, statements }) => {
   const lines = statements.split("¦").map((statement) => `${statement}\n`);
 
-  test("gives a valid design or an error with a line for any input", () => {
+  test("gives a valid design with every node, or an error with a line, for any input", () => {
     const segment = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...lines) }, fc.constantFrom(...symbols));
     fc.assert(
       fc.property(fc.array(segment, { maxLength: 14 }), (segments) => {
@@ -87,7 +88,11 @@ describe.each(languages)("$header", ({ header, footer = "", reader, statements }
         const result = read(reader, text);
         if (!result.ok) return (result.problem.at?.line ?? 0) > 0;
         const built = buildImport({ graph: result.value, formats: [], files: [{ path: "main", text }] }, {});
-        return built.ok && readDesignValue(JSON.parse(printDesignFile(built.value.design)), kindDirectory).ok;
+        if (!built.ok) return false;
+        const { design } = built.value;
+        const keys = [...design.nodes.values()].map((node) => parseOrigin(node)?.key);
+        expect(keys).toEqual(expect.arrayContaining(result.value.components.map(({ key }) => key)));
+        return readDesignValue(JSON.parse(printDesignFile(design)), kindDirectory).ok;
       }),
       { seed: 20_261_222, numRuns: bySize({ small: 25, full: 150 }) },
     );

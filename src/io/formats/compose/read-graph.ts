@@ -114,8 +114,7 @@ function skipServices(services: readonly Service[], activeProfiles?: readonly st
     const { id, node } = service;
     if (!enablesAll && !isEnabled(service))
       service.skipped = `Only in the ${textsAt(node, "profiles").slice(0, 3).join(" or ")} profile`;
-    else if (awaited.has(id) || textAt(node, "deploy", "mode")?.endsWith("-job"))
-      service.skipped = "Runs once and exits";
+    else if (awaited.has(id) || textAt(node, "deploy", "mode")?.endsWith("-job")) service.supportRole = "oneTime";
     else if (countAt(collect(node, "deploy.replicas scale")[0]) === 0) service.skipped = "Has 0 replicas";
   }
 }

@@ -51,7 +51,7 @@ function readEnvironment(input: ReadInput): ImportedGraph {
     const hasComponents = graph.components.some(({ isGroup }) => !isGroup);
     const [skipped] = skippedModules.values();
     const [unread] = unreadSources;
-    const isEmpty = graph.components.every((each) => each.isGroup || each.skipped !== undefined);
+    const isEmpty = graph.components.every((each) => each.isGroup || each.supportRole !== undefined);
     if (isEmpty && unread !== undefined) throw new ReadError(onlyModules, skipped?.at, unread);
     // An empty page still lets the user choose another.
     if (hasComponents || (names.length > 1 && environment === candidates.at(-1)))

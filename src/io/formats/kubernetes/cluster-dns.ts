@@ -1,6 +1,7 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { getOrCreate, minBy, onlyItem } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
+import { isActive } from "../workloads/workload.ts";
 import { collect, fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
 import type { Deployed } from "./read-workloads.ts";
@@ -35,7 +36,7 @@ export function createClusterDns(deployed: readonly Deployed[], manifests: Manif
       manifests.budget.spend(candidates.length * selector.length, 0, node.at);
       const matches = candidates.filter((item) => hasLabels(item, selector));
       const alias = textAt(node, "spec", "externalName");
-      const running = prefer(matches, ({ skipped, resource }) => !skipped && resource.kind !== "CronJob");
+      const running = prefer(matches, (pod) => isActive(pod) && pod.resource.kind !== "CronJob");
       // Kustomize adds labels at build time, so a selector that matches nothing falls back to the name.
       const fallback =
         byName.get(`${namespace} ${name}`) ??

@@ -71,7 +71,7 @@ function withUnreadLimits(
   const owners = indexBy(deployed, ({ resource }) => [resource]);
   const routeOf = keyBy(routes, (route) => route.resource);
 
-  const first = components.find(({ isGroup, skipped }) => !isGroup && skipped === undefined);
+  const first = components.find(({ isGroup, skipped, supportRole }) => !isGroup && !skipped && !supportRole);
   const unread = new Map<string | undefined, UnreadLimit[]>();
   for (const resource of manifests.all) {
     const { kind, name, namespace, node } = resource;

@@ -166,7 +166,8 @@ function readWithPods(
         kind === "DaemonSet"
           ? [{ attribute: "instances", reason: "A DaemonSet has one pod per node, and the node count is unknown" }]
           : knative?.unread,
-      skipped: isTest ? "Runs tests" : isOneTime ? "Runs once and exits" : isOff ? "Has 0 replicas" : undefined,
+      supportRole: isTest ? ("tests" as const) : isOneTime ? ("oneTime" as const) : undefined,
+      skipped: isOff ? "Has 0 replicas" : undefined,
       consumerEvidence: triggers[0] && `KEDA scales ${name} on its backlog`,
     }),
   };

@@ -37,7 +37,7 @@ export function parseMermaid(text: string): ParsedText {
   });
   const indexes = new Map([...built.values()].map(({ node }, index) => [node.id, index]));
   const nodes = [...built.values()].map(({ component, node }): ParsedNode => {
-    const { name = "", kind, product, settings, description, size, reason, from, guessed = {} } = node;
+    const { name = "", kind, shape, product, settings, description, size, reason, from, guessed = {} } = node;
     const parentIndex = indexes.get(node.parent ?? "");
     return {
       at,
@@ -46,7 +46,7 @@ export function parseMermaid(text: string): ParsedText {
       isQuoted: true,
       isForcedNew: false,
       isGroup: component.isGroup === true,
-      imported: { kind, guessed, ...definedFields({ from, product, settings, description, size, reason }) },
+      imported: { kind, guessed, ...definedFields({ from, shape, product, settings, description, size, reason }) },
       ...definedFields({ parentIndex }),
     };
   });

@@ -7,7 +7,6 @@ import { noAccess } from "#src/io/import/evidence.ts";
 import type { ImportedComponent, ImportedGraph, ImportedSizes, ImportWarning } from "#src/io/import/imported-graph.ts";
 import { findLinks } from "./find-links.ts";
 import { addDependencies } from "./find-references.ts";
-import { findSkipReason } from "./find-skip-reason.ts";
 import { readFirewallRules } from "./firewall-rules.ts";
 import { foldResources, isPermission } from "./fold-resources.ts";
 import { LimitReader } from "./limit-reader.ts";
@@ -15,6 +14,7 @@ import { addGroups, addHost, findSharedHost, locateComponent } from "./locate-co
 import { nameResources } from "./name-components.ts";
 import { readAccess } from "./read-access.ts";
 import { readConnections } from "./read-connections.ts";
+import { readDeclaredRole } from "./read-declared-role.ts";
 import { allowedActions } from "./read-permissions.ts";
 import { readRegions } from "./read-regions.ts";
 import { readRoutes } from "./read-routes.ts";
@@ -42,7 +42,7 @@ export function buildGraph(resources: readonly Resource[]): ImportedGraph {
   const rules = readFirewallRules(resources, components);
   const links = findLinks(resources, rules);
   const accessOf = readAccess(resources, components, rules);
-  const active = components.filter((each) => !findSkipReason(each) && kindOf(each) !== "task-scheduler");
+  const active = components.filter((each) => !readDeclaredRole(each) && kindOf(each) !== "task-scheduler");
   const workloads = readWorkloads(active, resources, accessOf);
   const workloadsByKey = keyBy(workloads.components, ({ key }) => key);
   const regions = readRegions(active);
@@ -94,7 +94,8 @@ function toComponent(
   const program = declaredKind === "cache" || (declaredKind === "service" && isContainer) ? workload : {};
   const { kind = declaredKind, hints = [], kindGuess, unread, ports } = program;
   const { software, consumerEvidence } = workload;
-  const skipped = findSkipReason(component) ?? (isContainer && incoming.length === 0 ? workload.skipped : undefined);
+  const supportRole =
+    readDeclaredRole(component) ?? (isContainer && incoming.length === 0 ? workload.supportRole : undefined);
   const engine = enginePattern.exec(textOf(component, "engine database_version")) ?? [];
   const isPaused =
     read.text("state paused", /^(?:DISABLED|true)$/) !== undefined || read.text("is_enabled") === "false";
@@ -119,7 +120,7 @@ function toComponent(
       schedule: { text: textOf(component, "schedule_expression schedule"), isPaused },
     }),
     ...(workload.kind === "worker" && { access: noAccess }),
-    ...definedFields({ settings, skipped, guess, kindGuess, at, software, unread, consumerEvidence, ports }),
+    ...definedFields({ settings, supportRole, guess, kindGuess, at, software, unread, consumerEvidence, ports }),
   };
 }
 

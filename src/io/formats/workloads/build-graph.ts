@@ -71,7 +71,7 @@ export function checkWorkloadCount(items: readonly YamlNode[]): void {
 
 /** The other fields can contain secrets. */
 const reportedFields =
-  /^(?:parent|at|kind|kindGuess|hints|software|guess|skipped|access|schedule|consumerEvidence|isHttpOnly|sizes|settings|unread)$/;
+  /^(?:parent|at|kind|kindGuess|hints|software|guess|skipped|supportRole|access|schedule|consumerEvidence|isHttpOnly|sizes|settings|unread)$/;
 
 function toComponent({ key, name, ports, isContainer, ...fields }: Workload): ImportedComponent {
   return {

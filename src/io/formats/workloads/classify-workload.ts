@@ -1,4 +1,5 @@
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
+import { isConsumerKind } from "#src/analysis/inference/sketch.ts";
 import { frontendNames, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -8,7 +9,7 @@ import { isPublic } from "../../import/evidence.ts";
 import { workerNames } from "../../import/flow/infer-types.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { productOfProtocol } from "./address-products.ts";
-import { findProgram, type Program } from "./find-program.ts";
+import { findProgram, findTask, type Program } from "./find-program.ts";
 import { parseImageName } from "./image-name.ts";
 import { commandOf, type Workload } from "./workload.ts";
 
@@ -100,8 +101,8 @@ export function classifyWorkload(workload: Workload): Workload {
     named.kind === workload.kind ? [named.kind] : chooseKind(workload, spacedName, program, named);
   const tier = tierOfKind(kind, plainName(name));
   const findConsumerEvidence = (): string | undefined => {
-    if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(spacedName)) return undefined;
-    if (tier === "worker")
+    if (/produc[ei]|publish|outbox|crawl|scrap/.test(spacedName)) return undefined;
+    if (isConsumerKind(kind))
       return program.kind
         ? `${name} runs a ${program.product ?? "job"} worker`
         : `The name or image of ${name} suggests a background process`;
@@ -126,30 +127,7 @@ export function classifyWorkload(workload: Workload): Workload {
           (program.isStatic ??
             (/web-server|proxy|gateway/.test(kind) && /^(?:NGINX|Caddy)$/.test(named.product ?? "")))),
       consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
-      skipped: findSkipReason(workload),
+      supportRole: workload.supportRole ?? findTask(workload),
     }),
   };
-}
-
-const oneTimeNames =
-  /(?:^|-)(?:migrat(?:e|ions?|or)|init|initdb|initializer|setup|seed(?:er|s)?|bootstrap|fixtures|flyway|liquibase|create-?(?:buckets?|topics?|db|tables?|users?|site))(?:-(?:db|data|database|job|runner|schema|topics?|kafka|minio|mongo|postgres))?$|^(?:init|setup|wait-for)-/;
-const testNames = /^(?:(?:unit|integration|e2e)-)?tests?(?:-runner)?$|^(?:e2e|sut|lint)$|-tests$/;
-const oneTimeCommands =
-  /(?:\b(?:db:)?migrate(?: (?:deploy|up|--[\w-]+))*|upgrade head|\bdb (?:upgrade|init|seed)|db:(?:seed|prepare|setup))["' ]*$/;
-/** Matches only the last step, because a server can start after a build or next to it. */
-const assetCommands =
-  /^(?!.*(?:concurrently|run-[ps]\b|run-all|[^&]& )).*\b(?:(?:build|watch)[:-](?:js|css|assets)|(?:css|sass|assets):(?:build|watch)|(?:tailwindcss|esbuild|sass|postcss|webpack|rollup|vite build) [^&;\n]*--watch|(?:gulp|grunt|mix) watch|tailwindcss:watch)\b[^&;\n]*$/s;
-const oneTimeImages = /^(?:flyway|liquibase|migrate|dbmate|mc|aws-cli)$/;
-
-/** Returns the reason that a workload isn't on a request path, or undefined if it might be. */
-function findSkipReason(workload: Workload): string | undefined {
-  if (workload.skipped || workload.kind || workload.ports.length > 0) return workload.skipped;
-  const name = plainName(workload.name).toLowerCase().replace(/[_. ]/g, "-");
-  const image = parseImageName(workload.image);
-  if (testNames.test(name)) return "Runs tests";
-  const command = commandOf(workload).text;
-  if (assetCommands.test(command.trim().slice(-200))) return "Builds static assets";
-  const isOneTime =
-    oneTimeNames.test(name) || oneTimeImages.test(image.name) || oneTimeCommands.test(command.slice(-100));
-  return isOneTime ? "Runs once and exits" : undefined;
 }

@@ -20,6 +20,7 @@ import {
   type Backend,
   type Call,
   commandOf,
+  isActive,
   toBackend,
   type Variable,
   type Workload,
@@ -51,7 +52,7 @@ export function findCalls(
 ): UnresolvedAddress[] {
   const unresolved: UnresolvedAddress[] = [];
   const usersOf = indexBy<Workload, unknown>(
-    workloads.filter((workload) => !isInfrastructure(workload) && !workload.skipped),
+    workloads.filter((workload) => !isInfrastructure(workload) && isActive(workload)),
     ({ variables, configs }) => [...variables.map(({ at }) => at), ...configs.map(({ text }) => text)],
   );
   const weigh = (origin: unknown): Call =>

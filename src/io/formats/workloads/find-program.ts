@@ -1,4 +1,5 @@
 import type { PatternTable } from "../../import/collections.ts";
+import type { SupportRole } from "../../import/evidence.ts";
 import { commandOf, type Workload } from "./workload.ts";
 
 export interface Program {
@@ -37,13 +38,14 @@ const programs: PatternTable<Program> = [
   [runs("next (?:start|dev)"), server("Next.js")],
   [/(?:^|airflow )(?:webserver|api-server|run web)(?: |$)/, { kind: "service" }],
   [runs("phx\\.server"), server("Phoenix")],
+  // A job library also starts its scheduler, so only its worker's command outranks that word.
+  [
+    /^(?!.*\b(?:rq ?| )worker\b)(?:.*[ /:])?(?:schedule:(?:work|run)|(?:\w+-|rq)?scheduler|crond?|supercronic)(?:\.\w+)?(?: |$)/s,
+    { kind: "task-scheduler" },
+  ],
   [
     /\b(?:rq ?worker|dramatiq|huey|arq|taskiq|resque|good_job|solid_queue|queue:(?:work|listen)|horizon|messenger:consume|jobs:work)\b/,
     { kind: "worker" },
-  ],
-  [
-    /(?:^|[ /:])(?:schedule:(?:work|run)|(?:\w+-)?scheduler|crond?|supercronic)(?:\.\w+)?(?: |$)/,
-    { kind: "task-scheduler" },
   ],
   [/(?:^|[ /:._])(?:(?:task|\w+-)?worker|(?:\w+-)?consumer?)(?:\.\w+)?(?: |$)/, { kind: "worker", isVague: true }],
   [
@@ -71,4 +73,18 @@ export function findProgram(workload: Workload): Program {
       .split(/&&|;(?=\s+\w)|\n/)
       .at(-1) ?? "";
   return programs.find(([pattern, { kind }]) => pattern.test(kind === undefined ? lastStep : command))?.[1] ?? {};
+}
+
+const migrationCommands =
+  /(?:\b(?:db:)?migrate(?: (?:deploy|up|--[\w-]+))*|upgrade head|\bdb (?:upgrade|init|seed)|db:(?:seed|prepare|setup))["' ]*$/;
+/** Matches only the last step, because a server can start after a build or next to it. */
+const assetCommands =
+  /^(?!.*(?:concurrently|run-[ps]\b|run-all|[^&]& )).*\b(?:(?:build|watch)[:-](?:js|css|assets)|(?:css|sass|assets):(?:build|watch)|(?:tailwindcss|esbuild|sass|postcss|webpack|rollup|vite build) [^&;\n]*--watch|(?:gulp|grunt|mix) watch|tailwindcss:watch)\b[^&;\n]*$/s;
+
+/** Identifies a command that starts no server. The command itself can contain secrets, so the graph can't have it. */
+export function findTask(workload: Workload): SupportRole | undefined {
+  if (workload.kind || workload.ports.length > 0) return undefined;
+  const command = commandOf(workload).text;
+  if (assetCommands.test(command.trim().slice(-200))) return "assets";
+  return migrationCommands.test(command.slice(-100)) ? "oneTime" : undefined;
 }

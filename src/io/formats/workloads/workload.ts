@@ -122,7 +122,8 @@ export interface Call extends Omit<ImportedConnection, "key" | "source" | "targe
   readonly address?: Address;
 }
 
-export const isActive = (workload: Workload): boolean => workload.skipped === undefined;
+/** Returns false if the source declares that a workload doesn't keep running. */
+export const isActive = ({ skipped, supportRole }: Workload): boolean => (skipped ?? supportRole) === undefined;
 
 /** Adds a call, or combines its evidence with that of an earlier one. */
 export function addCall(source: Workload, target: Workload, call: Call): void {

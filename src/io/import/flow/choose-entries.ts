@@ -4,7 +4,8 @@ import { depthsFrom, forwards, isService, isTelemetrySink, type SketchNode } fro
 import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { postOrder } from "#src/core/util/graph.ts";
-import type { Access } from "../evidence.ts";
+import { type Access, noAccess } from "../evidence.ts";
+import type { ImportedComponent } from "../imported-graph.ts";
 
 type Nodes = readonly SketchNode[];
 type Test = (node: SketchNode) => boolean;
@@ -15,6 +16,10 @@ const staff = tokenize(
 const frontendTerms = tokenize("frontend storefront ui web website www");
 
 export const isStaff = ({ name = "" }: { readonly name?: string }): boolean => hasAny(tokenize(name), staff);
+
+/** An item that serves no requests is no entry, even if it publishes a port. */
+export const entryAccessOf = (component: ImportedComponent | undefined): Access | undefined =>
+  component?.supportRole && !component.skipped ? noAccess : component?.access;
 
 const targetsOf = ({ outgoing }: SketchNode): Nodes => outgoing.map(({ target }) => target);
 const isFrontend: Test = ({ kind, name }) => kind === "web-server" || hasAny(name, frontendTerms);
@@ -42,12 +47,7 @@ export function chooseEntries(
   accessOf: (node: SketchNode) => Access | undefined,
   mayGuess: boolean,
 ): Nodes {
-  const open = nodes.filter(
-    (node) =>
-      accessOf(node)?.from !== "none" &&
-      !/^(?:source|container)$/.test(node.role) &&
-      !/^(?:task-scheduler|orchestrator)$/.test(node.kind),
-  );
+  const open = nodes.filter((node) => accessOf(node)?.from !== "none" && !/^(?:source|container)$/.test(node.role));
   const isPublic: Test = (node) => accessOf(node)?.from === "public";
   const isDeliberate: Test = (node) => !accessOf(node)?.isIncidental;
   const listeners = open.filter((node) => isPublic(node) && takesRequests(node));

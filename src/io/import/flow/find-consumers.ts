@@ -1,7 +1,8 @@
 import { isDatabase, prefer } from "#src/analysis/inference/find-missing-calls.ts";
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { mentionsRedis } from "#src/analysis/inference/names/product-families.ts";
 import { isConsumerKind } from "#src/analysis/inference/sketch.ts";
-import { isApplication } from "#src/analysis/inference/tiers.ts";
+import { hasTier, isApplication } from "#src/analysis/inference/tiers.ts";
 import { groupBy, nonEmpty, onlyItem } from "#src/core/util/collections.ts";
 import { isPublic } from "../evidence.ts";
 import {
@@ -18,6 +19,7 @@ import { sample } from "./review-calls.ts";
 const consumingLabel = /\b(?:consum|subscri|poll|pull|listen|read|receiv|dequeu)/i;
 const producingText = /produc[ei]|publish|emit|push|enqueu|generat|outbox|crawl|scrap|\b(?:send|writ)(?!er)/i;
 const reactingNames = /notif|mail|search|index|analytic|audit/i;
+const serverNames = /api|server|web|^app$|backend/i;
 const jobQueueNames = /celery_+broker|bull|sidekiq|(?:job|task|async)s?[-_ ](?:queue|broker|rabbit|mq)/i;
 
 /** If an application has more workers than this, each does one kind of job. */
@@ -28,8 +30,11 @@ const maxGeneralWorkers = 3;
  * @param hasAllCalls false if a service that nothing calls may still get a guessed caller
  */
 export function findConsumers(flow: FlowGraph, hasAllCalls: boolean): void {
-  const code = flow.active.filter((node) => isApplication(node) && node.kind !== "task-scheduler");
-  const reasons = new Map(code.map((node) => [node, findReason(node, hasAllCalls)]));
+  const code = flow.active.filter((node) => isApplication(node) && !node.component.supportRole);
+  const hasFront = flow.active.some(isPublicFront);
+  const reasons = new Map(
+    code.map((node) => [node, findReason(node, hasAllCalls) ?? explainPublishedPort(node, hasFront)]),
+  );
   const usedBy = (test: (node: FlowNode) => boolean) => new Set(flow.active.filter(test).flatMap(targetsOf));
   const [served, fed] = [usedBy((node) => node.tier !== "worker"), usedBy((node) => !reasons.get(node))];
   // A broker's only user is a consumer if other code takes the requests.
@@ -76,8 +81,27 @@ function findReason(node: FlowNode, hasAllCalls: boolean): string | undefined {
   if (consumerEvidence !== undefined) return consumerEvidence;
   if (takesRequests(node) || producingText.test(name)) return undefined;
   if (isConsumerKind(node.kind)) return `${name} is a worker, and nothing else gives it work`;
-  if (access === undefined || /api|server|web|^app$|backend/i.test(name)) return undefined;
+  if (access === undefined || serverNames.test(name)) return undefined;
   return hasAllCalls || isPortless(node) ? `Nothing else calls ${name}` : undefined;
+}
+
+/** Returns true for a router or frontend that takes users' requests, and whose backends the source lists. */
+function isPublicFront(node: FlowNode): boolean {
+  const isFront = hasTier(node, "router", "frontend") || node.kind === "web-server";
+  return isFront && isPublic(node.component) && targetsOf(node).some(isApplication);
+}
+
+/** Developers also publish a consumer's port, for its health check or a debugger. */
+function explainPublishedPort(node: FlowNode, hasFront: boolean): string | undefined {
+  const { name, access } = node.component;
+  const isUncalled = node.tier === "app" && !node.incoming.some(isActiveCall);
+  if (!isUncalled || !isPublic(node.component) || !access?.isIncidental) return undefined;
+  if (producingText.test(name) || serverNames.test(name) || targetsOf(node).some(isApplication)) return undefined;
+  if (parseName(name).entries.some(({ kind }) => isConsumerKind(kind)))
+    return `Nothing calls ${name}, and its name suggests a background process`;
+  return hasFront && reactingNames.test(name)
+    ? `No route leads to ${name}, and its name suggests a consumer`
+    : undefined;
 }
 
 /** If a name or stronger evidence singles out a worker's job queue, the worker publishes to its other brokers. */

@@ -1,4 +1,5 @@
 import { type Tier, tierOfKind } from "#src/analysis/inference/tiers.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph, KindGuess } from "../imported-graph.ts";
 import { resolveKind } from "../resolve-kind.ts";
 
@@ -6,7 +7,7 @@ export type Editable<Item> = { -readonly [Key in keyof Item]: Item[Key] };
 
 /** A component with its resolved type. Rules edit `component`, which is a copy of the reader's. */
 export interface FlowNode {
-  readonly component: Editable<ImportedComponent>;
+  component: Editable<ImportedComponent>;
   readonly name: string;
   kind: string;
   tier: Tier;
@@ -92,6 +93,21 @@ export const targetsOf = ({ outgoing }: FlowNode): FlowNode[] =>
 
 export const callersOf = ({ incoming }: FlowNode): FlowNode[] =>
   incoming.filter(isActiveCall).map(({ source }) => source);
+
+export type Neighbors = (node: FlowNode) => readonly FlowNode[];
+
+/** Returns lookups for a component's callers and targets. A line without a direction counts both ways. */
+export function indexCalls(calls: readonly FlowCall[]): readonly [callers: Neighbors, targets: Neighbors] {
+  const indexBy = (from: "source" | "target", to: typeof from): Neighbors => {
+    const index = new Map<FlowNode, FlowNode[]>();
+    for (const call of calls) {
+      appendTo(index, call[from], call[to]);
+      if (call.connection.isUndirected) appendTo(index, call[to], call[from]);
+    }
+    return (node) => index.get(node) ?? [];
+  };
+  return [indexBy("target", "source"), indexBy("source", "target")];
+}
 
 /** Changes a component's type. With `kindGuess`, the preview asks the user to confirm it. */
 export function setKind(node: FlowNode, kind: string, kindGuess?: KindGuess): void {

@@ -1,12 +1,22 @@
 import { kindTitle } from "#library/catalog.ts";
+import { toTermText } from "#src/analysis/inference/names/control-tools.ts";
 import { isBackingKind } from "#src/analysis/inference/sketch.ts";
 import { hasTier, isApplication, isBackingService } from "#src/analysis/inference/tiers.ts";
 import { baseName, tokenize } from "#src/core/component-api/names/tokens.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { kindOf } from "../weigh-clues.ts";
-import { type FlowCall, type FlowGraph, type FlowNode, isActiveCall, setKind, targetsOf } from "./flow-graph.ts";
-import { indexCalls } from "./separate-platform.ts";
+import { namesBackingProduct } from "./find-support-roles.ts";
+import {
+  type FlowCall,
+  type FlowGraph,
+  type FlowNode,
+  indexCalls,
+  isActiveCall,
+  setKind,
+  targetsOf,
+} from "./flow-graph.ts";
+import { supportRoles } from "./support-roles.ts";
 
 export const unlabeledName = "Unlabeled shape";
 
@@ -36,6 +46,10 @@ export function guessMissingTypes({ active, nodes, calls }: FlowGraph): void {
     const routes = kind === "api-gateway" && !component.access && !node.product ? targetsOf(node) : [];
     if (routes.every(isBackingService) && routes.some((target) => /relational|document/.test(target.kind)))
       return ["service", "It queries a database, and routes to no service"];
+    // A vague word, such as "store", gives this type.
+    const isVague = kind === "key-value-store" && !node.product && !namesBackingProduct(name);
+    if (isVague && supportRoles.volume.names?.test(toTermText(name)))
+      return ["file-storage", "It's a volume that code reads or writes"];
     if (kind !== "undecided") return [];
     const callers = findCallers(node).flatMap(expand);
     const targets = unique(findTargets(node)).flatMap(expand);

@@ -6,7 +6,7 @@ import { indexById, unique } from "#src/core/util/collections.ts";
 import type { AppliedLayer } from "../apply-layer.ts";
 import { rankOf } from "../evidence.ts";
 import type { ImportedComponent } from "../imported-graph.ts";
-import { hasSeveralEntries } from "./choose-entries.ts";
+import { entryAccessOf, hasSeveralEntries } from "./choose-entries.ts";
 
 type Components = ReadonlyMap<string, ImportedComponent>;
 
@@ -56,7 +56,7 @@ function findUndecidedClients(design: Design, components: Components): ReadonlyS
   const clients = nodes.filter(({ role }) => role === "source");
   const reached = depthsFrom(clients);
   const unreached = nodes.filter((node) => !reached.has(node));
-  const accessOf = ({ record }: SketchNode) => components.get(record.id)?.access;
+  const accessOf = ({ record }: SketchNode) => entryAccessOf(components.get(record.id));
   const undecided = clients.filter((client) => hasSeveralEntries(client, unreached, accessOf));
   return new Set(undecided.map(({ record }) => record.id));
 }

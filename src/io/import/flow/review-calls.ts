@@ -21,7 +21,7 @@ export function reviewCalls(flow: FlowGraph): void {
     for (const call of source.outgoing) {
       const { connection, target } = call;
       // A service that waits for a migration uses the database that the migration waits for.
-      if (isApplication(source) && connection.evidenceKind === "shape" && /once/.test(target.component.skipped ?? ""))
+      if (isApplication(source) && connection.evidenceKind === "shape" && target.component.supportRole === "oneTime")
         for (const { target: store } of target.outgoing.slice(0, 20))
           if (isBackingService(store) && !kinds.has(store.kind)) flow.connect(source, store, connection);
       if (!isActiveCall(call)) continue;
@@ -133,7 +133,7 @@ const isRequest = (call: FlowCall): boolean => isActiveCall(call) && !call.conne
 /** A scheduled job can't be the owner, because no request would then reach the target. */
 function findOwner(target: FlowNode): FlowNode | undefined {
   const calls = target.incoming.filter(
-    (call) => isRequest(call) && isApplication(call.source) && call.source.kind !== "task-scheduler",
+    (call) => isRequest(call) && isApplication(call.source) && !call.source.component.supportRole,
   );
   // Any service with another's address can be its client.
   if (!isBackingService(target) && !calls.some(({ connection }) => connection.guess)) return undefined;

@@ -1,3 +1,4 @@
+import type { SupportRole } from "#src/io/import/evidence.ts";
 import { type Component, hasType, type Resource, sets, targetsAt, textOf } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
 
@@ -9,18 +10,16 @@ function onlyRedirects({ outgoing, tier, resources }: Component): boolean {
   return outgoing.every(({ target }) => tier < Math.min(target.tier, tiers.compute) && onlyRedirects(target));
 }
 
-/** Returns the reason, if the files show that a component serves none of the application's requests. */
-export function findSkipReason(component: Component): string | undefined {
+/** Returns the role that a resource's attributes and references state. */
+export function readDeclaredRole(component: Component): SupportRole | undefined {
   const { kind, neighbors, incoming, outgoing } = component;
-  if (onlyRedirects(component)) return "Only redirects requests";
+  if (onlyRedirects(component)) return "redirect";
   if (incoming.length > 0) return undefined;
-  if (kind === "auto-scaling-group" && hasType(neighbors, /^aws_ecs_capacity_provider$/)) return "Only hosts ECS tasks";
+  if (kind === "auto-scaling-group" && hasType(neighbors, /^aws_ecs_capacity_provider$/)) return "host";
   if (outgoing.length > 0) return undefined;
   const isTool = (user: Resource): boolean =>
     toolingType.test(user.type) || targetsAt(user, toolingPath).includes(component);
-  if (/object-storage|pub-sub|data-warehouse/.test(kind) && neighbors.some(isTool))
-    return "Only used for deployment or monitoring";
-  if (textOf(component, "hash_key") === "LockID") return "Only locks Terraform state";
-  if (kind === "dns") return "No DNS record points to a component";
-  return kind === "secrets-store" ? "No component refers to it" : undefined;
+  if (/object-storage|pub-sub|data-warehouse/.test(kind) && neighbors.some(isTool)) return "toolData";
+  if (textOf(component, "hash_key") === "LockID") return "stateLock";
+  return kind === "dns" || kind === "secrets-store" ? "unreferenced" : undefined;
 }
