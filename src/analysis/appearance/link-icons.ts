@@ -49,7 +49,8 @@ export function linkIconsOf(diagram: Design, boxes: BoxesById, scale = 1): reado
     const itemBox = boxes.get(id);
     if (target === null || itemBox === undefined) return [];
     // The box of a bare icon is invisible.
-    const visible = iconBoxOf(drawnNodeOf(diagram, id)) ?? { ...itemBox, ...zeroPoint };
+    const node = drawnNodeOf(diagram, id);
+    const visible = iconBoxOf(node && { ...node, size: itemBox }) ?? { ...itemBox, ...zeroPoint };
     const corner = translate(itemBox, { x: rightOf(visible), y: visible.y });
     return { id, target, box: boxAround(corner, size) };
   });

@@ -32,6 +32,7 @@ import {
   secondHalfId,
 } from "./edges/edge-insertion.ts";
 import { groupBoxesOf, hasSameStyles, type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
+import { withResizedIcons } from "./edges/with-resized-icons.ts";
 import { findDraggedFrameContents, moveFrameContents } from "./frame-contents.ts";
 import { snapping } from "./keyboard/canvas-preferences.ts";
 import { findPinTarget } from "./pin-target.ts";
@@ -222,6 +223,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       (change) => change.type === "dimensions" || (change.type === "position" && change.dragging === undefined),
     );
     if (drags.length > 0 && !isCanceled) moveDragged(drags);
+    if (sizes.length > 0) routedEdges = withResizedIcons(routedEdges, session.getDiagram(), sizes);
     if (sizes.length > 0) setState({ nodes: applyNodeChanges([...sizes], getState().nodes) });
     if (frame === 0 && sizes.length > 0) frame = requestAnimationFrame(flushMoves);
     const selections = changes.filter((change) => change.type === "select");

@@ -7,7 +7,7 @@ import { type Box, type BoxesById, centerOf, containsBox } from "#src/core/desig
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { growItems, resizeItems, scaleItems } from "./resize-items.ts";
+import { growItems, resizeItems, scaleItems, shownBoxesOf } from "./resize-items.ts";
 
 const at = (x: number, y: number, width: number, height: number) => ({ position: { x, y }, size: { width, height } });
 const design: Design = {
@@ -81,4 +81,19 @@ test("grows each card around its center, and a container from its corner", () =>
   expect(boxIn(grown, "vpc")).toEqual({ x: 400, y: 0, width: 608, height: 400 });
   expect(grown.nodes.get("db")).toBe(design.nodes.get("db"));
   expect(grown.annotations.get("arrow")).toBe(design.annotations.get("arrow"));
+});
+
+test("a note doesn't shrink below its table, and a live table scales from the size that it shows", () => {
+  const text = "| Environment | Notifications | Authentication |\n|-|-|-|\n| Production | 3 | 4 |";
+  const annotations = indexById<Annotation>([
+    { id: "table", type: "note", text, position: { x: 0, y: 0 } },
+    { id: "legend", type: "text", shows: "steps", position: { x: 500, y: 0 } },
+  ]);
+  const notes: Design = { ...emptyDesign(), annotations };
+  const before = shownBoxesOf(notes);
+  const from = boundingBoxOf([...before.values()]);
+  const widthAt = (factor: number, id: string): number | undefined =>
+    scaleItems(notes, [...annotations.keys()], from, { ...from, width: factor * from.width }).get(id)?.width;
+  expect(widthAt(0.5, "table")).toBe(before.get("table")?.width);
+  expect(widthAt(2, "legend")).toBe(2 * required(before.get("legend"), "the legend").width);
 });

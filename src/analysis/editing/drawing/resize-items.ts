@@ -1,9 +1,11 @@
-import { kindDirectory as kinds } from "#library/catalog.ts";
+import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { growAncestors } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
+import { annotationTextWidth } from "#src/core/design/geometry/annotation-text.ts";
 import {
   type Box,
   type BoxesById,
@@ -24,6 +26,11 @@ import { succeed } from "#src/core/util/result.ts";
 import { fittedSizeOf, hasOwnSize, keepNoteDistance, minSizeOf } from "./resize-item.ts";
 
 type Item = DesignNode | Annotation;
+
+/** A live table's size depends on its current text, which the design doesn't store. */
+export function shownBoxesOf(design: Design): BoxesById {
+  return itemBoxesOf(withLiveTables(design, catalog), kinds.isContainer);
+}
 
 /** An image keeps its aspect ratio. A card that only has one as its logo doesn't. */
 function isImage(item: Item): boolean {
@@ -59,7 +66,7 @@ export function growItems(design: Design, ids: readonly string[], growth: Positi
 type BoxChange = (item: Item, box: Box, limit: (size: Size) => Size) => Box;
 
 function mapBoxes(design: Design, ids: readonly string[], change: BoxChange): BoxesById {
-  const boxes = itemBoxesOf(design, kinds.isContainer);
+  const boxes = shownBoxesOf(design);
   const changing = new Set(ids.filter((id) => !isLocked(design, id)));
   const others = canvasItems(design).filter(({ id }) => !changing.has(id));
 
@@ -75,15 +82,16 @@ function mapBoxes(design: Design, ids: readonly string[], change: BoxChange): Bo
     const members = lookUpAll(boxes, memberIds);
     const neededWidth = maxOf(members, (member) => rightOf(member) - box.x + containerPadding.side);
     const neededHeight = maxOf(members, (member) => bottomOf(member) - box.y + containerPadding.bottom);
+    const textWidth = "type" in item ? annotationTextWidth(item, fitted.width) : 0;
     return {
-      width: Math.max(fitted.width, Math.min(box.width, neededWidth)),
+      width: Math.max(fitted.width, Math.min(box.width, Math.max(neededWidth, textWidth))),
       height: Math.max(fitted.height, Math.min(box.height, neededHeight)),
     };
   }
 
   const changed = new Map<string, Box>();
   for (const id of changing) {
-    const item = canvasItem(design, id);
+    const item = canvasItem(withLiveTables(design, catalog), id);
     const box = boxes.get(id);
     if (item === undefined || box === undefined) continue;
     const limit = (size: Size): Size => limitSize(item, box, size);
@@ -97,7 +105,7 @@ function mapBoxes(design: Design, ids: readonly string[], change: BoxChange): Bo
  * and locked items stay where they are.
  */
 export const resizeItems: Command<BoxesById> = (design, boxes) => {
-  const before = itemBoxesOf(design, kinds.isContainer);
+  const before = shownBoxesOf(design);
   const positions = new Map<string, Position>();
   const sizes = new Map<string, Size>();
 

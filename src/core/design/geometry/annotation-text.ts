@@ -44,16 +44,17 @@ function layOutAt(annotation: Annotation, width: number, font = annotationFontOf
   return layoutText(text, font, width - left - right);
 }
 
-/** Returns true for a note or text that the user hasn't resized. The editor stores the default size for a new one. */
-function growsWider({ type, shape, fontSize, size }: Annotation): boolean {
-  if ((type !== "note" && type !== "text") || (shape ?? fontSize) !== undefined) return false;
+/** The editor stores the default size for a new annotation, so that size doesn't count as set. */
+function hasDefaultSize({ type, size }: Annotation): boolean {
   const { width, height } = defaultAnnotationSize[type];
   return size === undefined || (size.width === width && size.height === height);
 }
 
 /** Returns the width that a note or text annotation needs for its tables, headings, and longest word. */
 export function annotationTextWidth(annotation: Annotation, minWidth: number): number {
-  const { left, right } = annotationPadding[annotation.type];
+  const { type, shape, fontSize } = annotation;
+  if ((type !== "note" && type !== "text") || (shape ?? fontSize) !== undefined) return minWidth;
+  const { left, right } = annotationPadding[type];
   return left + right + fitTextWidth(annotation.text ?? "", annotationFontOf(annotation), minWidth - left - right);
 }
 
@@ -83,7 +84,7 @@ const measure = memoize((annotation: Annotation): Measured => {
   }
   const stored = annotation.size ?? defaultAnnotationSize[annotation.type];
   const { height } = stored;
-  const width = growsWider(annotation) ? annotationTextWidth(annotation, stored.width) : stored.width;
+  const width = hasDefaultSize(annotation) ? annotationTextWidth(annotation, stored.width) : stored.width;
   const layout = layOutAt(annotation, width);
   // A shape shrinks its text instead of growing.
   const minHeight = isShapeAnnotation(annotation) ? 0 : paddedHeight(annotation, layout);

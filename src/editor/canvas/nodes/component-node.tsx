@@ -199,7 +199,9 @@ function Card(props: CardProps): ReactElement {
   // A far card shows its status with its fill and border.
   const tag = size === "far" ? null : tagAppearance(card);
   const hasFace = size !== "far" && !isExpanded;
-  const icon = hasFace && props.icon && layoutIcon(node, card, { level, isSketch, nameSize: props.icon.nameSize });
+  // While the user drags a handle, the design still has the old size.
+  const resized = { ...node, size: { width: props.width, height: props.height } };
+  const icon = hasFace && props.icon && layoutIcon(resized, card, { level, isSketch, nameSize: props.icon.nameSize });
   const hasSheets = hasFace && hasMetricText(level) && card.state !== "down" && !icon && !card.isAnalyzed;
   const metrics = isSketch ? null : <CardMetrics card={card} level={level} />;
   const hasRiskIcon = size !== "tiny" && !hasOwnAlert(card);

@@ -1,9 +1,7 @@
 import type { NodeChange } from "@xyflow/react";
 import { type PointerEvent, type ReactNode, useEffect, useRef } from "react";
-import { kindDirectory } from "#library/catalog.ts";
-import { resizeItems, scaleItems } from "#src/analysis/editing/drawing/resize-items.ts";
+import { resizeItems, scaleItems, shownBoxesOf } from "#src/analysis/editing/drawing/resize-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import { itemBoxesOf } from "#src/core/design/frame-contents.ts";
 import { type Box, expandBox, offsetBetween } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { canvasItems } from "#src/core/design/queries.ts";
@@ -125,7 +123,7 @@ function trackResize({ session, canvas, view }: CanvasTools, { ids, bounds, dire
 
 /** Returns the changes that give the canvas a design's geometry. Strokes and arrows follow when the gesture ends. */
 function changesToShow(design: Design, nodes: readonly FlowNode[]): readonly NodeChange<FlowNode>[] {
-  const boxes = itemBoxesOf(design, kindDirectory.isContainer);
+  const boxes = shownBoxesOf(design);
   const boxed = canvasItems(design).filter((item) => !("ends" in item || "points" in item));
   const positions = new Map(boxed.map(({ id, position }) => [id, position]));
   return nodes.flatMap((node) => {
