@@ -139,6 +139,7 @@ function flowAnnotationSize(annotation: Annotation): Size {
 function baseNodeProps(record: DesignNode | Annotation, selected: boolean, size: Size) {
   const { width, height } = size;
   const parentId = anchorIdOf(record);
+  const linkLabel = record.link === undefined ? "" : ` ${linkDescriptionId(record.id)}`;
   return {
     id: record.id,
     position: record.position ?? zeroPoint,
@@ -152,7 +153,7 @@ function baseNodeProps(record: DesignNode | Annotation, selected: boolean, size:
       { id: null, type: "source" as const, position: Position.Right, x: width, y: height / 2, width: 1, height: 1 },
       { id: null, type: "target" as const, position: Position.Left, x: 0, y: height / 2, width: 1, height: 1 },
     ],
-    domAttributes: { "aria-labelledby": descriptionId(record.id) },
+    domAttributes: { "aria-labelledby": descriptionId(record.id) + linkLabel },
   };
 }
 
@@ -230,6 +231,10 @@ function edgeOf(record: DesignEdge, selected: boolean, type: "connection" | "mer
 /** Returns the ID of the element that contains a node's or edge's screen reader description. */
 export function descriptionId(id: string): string {
   return `canvas-sentence-${id}`;
+}
+
+export function linkDescriptionId(id: string): string {
+  return `canvas-link-${id}`;
 }
 
 /**

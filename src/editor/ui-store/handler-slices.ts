@@ -21,5 +21,11 @@ export const componentDropSlice = defineNullableSlice<ComponentDropTarget>();
 /** Returns the center and shape of the visible canvas, which determine where new components go. */
 export const placementAreaSlice = defineNullableSlice<() => PlacementArea>();
 
-/** Shows the first slide of a view, or of the main diagram for null. */
-export const presentViewSlice = defineNullableSlice<(viewId: string | null) => void>();
+export interface SlideControls {
+  /** Shows the first slide of a view, or of the main diagram for null. */
+  showView(viewId: string | null): void;
+  /** Continues the presentation in the window. */
+  leaveFullScreen(): void;
+}
+
+export const slideControlsSlice = defineNullableSlice<SlideControls>();

@@ -10,13 +10,14 @@ import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { presentViewSlice } from "#src/editor/ui-store/handler-slices.ts";
+import { slideControlsSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useDiagram, useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useDiagram, useRegisteredActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { useCanvas } from "../canvas-context.ts";
 import { Marks } from "../marks.tsx";
 import { boxStyle, CanvasPortal } from "../portals.tsx";
+import { linkDescriptionId } from "../react-flow-nodes.ts";
 import styles from "./link-icons.module.css";
 import { linkableItemOf } from "./linkable-item.ts";
 
@@ -44,8 +45,17 @@ export function LinkIcons(): ReactElement {
 function LinkButton({ icon }: { readonly icon: LinkIcon }): ReactElement {
   const session = useSessionCommands();
   const { id, box, target } = icon;
+  const isSelected = useSession(({ selectedNodes }) => selectedNodes.size === 1 && selectedNodes.has(id));
   return (
-    <div className={`${styles["link"]} nopan nokey`} style={boxStyle(box)} data-chip-of={id}>
+    <div
+      className={`${styles["link"]} nopan nokey`}
+      style={boxStyle(box)}
+      data-chip-of={id}
+      data-selected={isSelected || undefined}
+    >
+      <span id={linkDescriptionId(id)} hidden>
+        Link: {target.label} (Alt+Enter)
+      </span>
       <Tooltip content={target.label}>
         <button type="button" tabIndex={-1} aria-label={target.label} onClick={() => openLink(session, target)}>
           <svg viewBox={`${box.x} ${box.y} ${box.width} ${box.height}`} aria-hidden="true">
@@ -74,12 +84,14 @@ function openLinkAction(session: Session): Action {
 }
 
 function openLink(session: Session, target: LinkTarget): void {
+  const slides = uiStore(session).get(slideControlsSlice);
   if ("url" in target) {
+    // A new tab makes the browser leave full screen, which would otherwise end the presentation.
+    slides?.leaveFullScreen();
     window.open(target.url, "_blank", "noopener,noreferrer");
     return;
   }
-  const presentView = uiStore(session).get(presentViewSlice);
   session.select([], []);
-  if (presentView !== null) presentView(target.viewId);
+  if (slides !== null) slides.showView(target.viewId);
   else session.openView(session.getDesign().views.get(target.viewId ?? ""));
 }

@@ -13,7 +13,7 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useAnswer, useMarks } from "#src/editor/shared/use-answer.ts";
 import { blastRadiusSlice, presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
-import { presentViewSlice } from "#src/editor/ui-store/handler-slices.ts";
+import { type SlideControls, slideControlsSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { openQuestionSlice } from "#src/editor/ui-store/open-question.ts";
 import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useDiagram, useIsRedacted, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -67,12 +67,15 @@ export function PresentLayer() {
     [session, slideIndex, slide, isListed],
   );
   usePublish<string | null>(slideJourneySlice, slide?.journey ?? null);
-  const showView = useCallback(
-    (viewId: string | null) => showSlide(slides.findIndex(({ view }) => (view?.id ?? null) === viewId)),
-    [slides, showSlide],
+  const leaveFullScreen = useFullScreen(() => setPresentation(session, null));
+  const controls = useMemo(
+    (): SlideControls => ({
+      showView: (viewId) => showSlide(slides.findIndex(({ view }) => (view?.id ?? null) === viewId)),
+      leaveFullScreen,
+    }),
+    [slides, showSlide, leaveFullScreen],
   );
-  usePublish(presentViewSlice, showView);
-  useFullScreen(() => setPresentation(session, null));
+  usePublish(slideControlsSlice, controls);
   useSlideKeys(slideIndex, slides.length, showSlide);
   useSlideInView(slideIndex, slide);
   useLayoutEffect(() => {
@@ -222,9 +225,13 @@ function useLaserTool(): void {
 /** Moving the pointer within this many pixels of the bottom reveals quick add and the load slider. */
 const bottomRevealZone = 120;
 
-/** Enters full screen and sets `data-presenting` on the page, which hides the editor UI. */
-function useFullScreen(onExit: () => void): void {
-  const exit = useEffectEvent(onExit);
+/**
+ * Enters full screen and sets `data-presenting` on the page, which hides the editor UI. Returns a function that leaves
+ * full screen without calling `onExit`.
+ */
+function useFullScreen(onExit: () => void): () => void {
+  const hasLeft = useRef(false);
+  const exit = useEffectEvent(() => hasLeft.current || onExit());
   useLayoutEffect(() => {
     const page = document.documentElement;
     page.dataset["presenting"] = "";
@@ -243,7 +250,15 @@ function useFullScreen(onExit: () => void): void {
     return () => {
       callAll(stops);
       delete page.dataset["presenting"];
-      if (document.fullscreenElement !== null) void document.exitFullscreen().catch(() => {});
+      exitFullScreen();
     };
   }, []);
+  return useCallback(() => {
+    hasLeft.current = true;
+    exitFullScreen();
+  }, []);
+}
+
+function exitFullScreen(): void {
+  if (document.fullscreenElement !== null) void document.exitFullscreen().catch(() => {});
 }
