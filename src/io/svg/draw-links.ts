@@ -33,7 +33,7 @@ function drawLink(icon: LinkIcon, anchors: ViewAnchors | undefined, palette: Dia
 
 // User text is escaped, so it can't match these patterns.
 
-/** Removes the link icons for an output that nobody can click, such as a PNG. */
+/** Removes the link icons for an output that isn't clickable, such as a PNG. */
 export function withoutLinks(svg: string): string {
   return svg.replace(/<a class="link" .*?<\/a>/gs, "");
 }

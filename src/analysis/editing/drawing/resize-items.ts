@@ -77,7 +77,7 @@ function mapBoxes(design: Design, ids: readonly string[], change: BoxChange): Bo
     const min = minSizeOf(item);
     // An imported item can be below the minimum, and would jump to it.
     const fitted = box.width < min.width || box.height < min.height ? rounded : fittedSizeOf(item, rounded);
-    // The members that aren't resized keep their place in the container.
+    // The members that aren't resized keep their position in the container.
     const memberIds = others.flatMap(({ id, parent }) => (parent === item.id ? id : []));
     const members = lookUpAll(boxes, memberIds);
     const neededWidth = maxOf(members, (member) => rightOf(member) - box.x + containerPadding.side);

@@ -32,7 +32,7 @@ test.each<Partial<Annotation>>([
   { type: "note", size: { width: 220, height: 110 } },
   { type: "text" },
   { type: "text", textSize: "medium" },
-])("a %j that nobody resized fits its table, heading, and longest word", (fields) => {
+])("a %j at its default size fits its table, heading, and longest word", (fields) => {
   const withText = (text: string): Annotation => ({ id: "note", type: "note", text, ...fields });
   expect(linesOf(withText(wideTable)).slice(0, 6)).toEqual(wideTable.match(/[A-Z]\w+/g)?.slice(0, 6));
   expect(linesOf(withText("# Checkout failover runbook"))).toEqual(["Checkout failover runbook"]);

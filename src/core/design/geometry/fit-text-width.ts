@@ -6,7 +6,7 @@ import { layoutText, type TextFont } from "./layout-text.ts";
 /** The width at which text that fits its content wraps, in ems. */
 export const maxTextEms = 36;
 
-/** A table with many columns can be this wide, so that its words stay whole. */
+/** A table with many columns can be this wide, so that no word is split. */
 const maxTableEms = 100;
 
 /**

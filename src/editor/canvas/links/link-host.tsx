@@ -17,7 +17,7 @@ const LinkPicker = lazyComponent(async () => (await import("./link-picker.tsx"))
 
 const hasLinks = memoize((diagram: Design): boolean => canvasItems(diagram).some(({ link }) => link !== undefined));
 
-/** Registers the action that sets a link, and loads the rest on demand. */
+/** Registers the action that sets a link, and loads the picker and the icons on demand. */
 export function LinkHost(): ReactElement {
   const session = useSessionCommands();
   const isLinked = useSession(({ diagram }) => hasLinks(diagram));
