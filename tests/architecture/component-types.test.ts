@@ -13,6 +13,7 @@ const productTables = [
   "src/analysis/comparison/guarantees/product-facts.ts",
   "src/editor/shared/components/successors-by-kind.ts",
   "src/io/formats/terraform/resource-types.ts",
+  "src/io/logos/provider-services.ts",
   // Its price IDs match the IDs of the storage types.
   "src/core/design/prices.ts",
 ];

@@ -10,9 +10,9 @@ import {
   textFonts,
   wordCount,
 } from "#src/core/design/geometry/layout-text.ts";
+import { outlinePaths } from "#src/core/design/geometry/shape-outline.ts";
 import type { IsContainer } from "#src/core/design/kind-directory.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
-import { outlinePaths } from "#src/core/design/style/shape-outline.ts";
 import type { Shape, StyleValue } from "#src/core/design/style/style.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";

@@ -1,7 +1,7 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 import { type Box, bottomOf, centerOf, expandBox, overlaps, rightOf } from "#src/core/design/geometry/box.ts";
+import { insideTestOf } from "#src/core/design/geometry/shape-outline.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { insideTestOf } from "#src/core/design/style/shape-outline.ts";
 import { type CardAppearance, formatCardMetric } from "../card-appearance.ts";
 import type { NodeDetailLevel } from "../card-layout.ts";
 import { numberFontSize, numberRows } from "../card-numbers.ts";

@@ -90,7 +90,7 @@ describe("reports each error's position, cause, and expected value", () => {
     [
       "a key from another tool",
       file('"appState": {}'),
-      `2:3 $.appState unknown-key | Unknown key "appState". It may be from a newer release of Plimsoll. Reload or upgrade. | one of "$schema", "format", "version", "name", "about", "text", "requirements", "prices", "journeys", "nodes", "edges", "annotations", "scenarios", "decisions", "entities", "endpoints", "views", "images", "proposals"`,
+      `2:3 $.appState unknown-key | Unknown key "appState". It may be from a newer release of Plimsoll. Reload or upgrade. | one of "$schema", "format", "version", "name", "about", "text", "requirements", "prices", "cardStyle", "journeys", "nodes", "edges", "annotations", "scenarios", "decisions", "entities", "endpoints", "views", "images", "proposals"`,
     ],
     ["an object instead of an array", file('"nodes": {}'), `2:12 $.nodes shape | "nodes" is an object. | an array`],
     [

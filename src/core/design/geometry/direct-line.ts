@@ -1,10 +1,10 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
-import { insideTestOf } from "../style/shape-outline.ts";
 import type { Shape, Side } from "../style/style.ts";
 import { type Box, centerOf, distanceBetween, type LineSegment, midpointOf, offsetBetween } from "./box.ts";
 import { outward, type SidedEdge, visibleBoxOf } from "./edge-ports.ts";
 import { directionOf, moveAlong } from "./polyline.ts";
+import { insideTestOf } from "./shape-outline.ts";
 
 /** A straight or curved line. */
 interface DirectLine {

@@ -1,4 +1,5 @@
-import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
+import type { Endpoint } from "#src/core/design/document.ts";
+import { endpointMethods } from "#src/core/design/entities/endpoint.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
 type Method = Endpoint["method"];

@@ -3,7 +3,8 @@ import { guessEndpointLinks } from "#src/analysis/inference/guess-endpoint-links
 import { serverFit } from "#src/analysis/inference/owner-kinds.ts";
 import { withField } from "#src/core/design/commands/command-result.ts";
 import { removeEndpoint, setEndpoint } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
-import { type Endpoint, endpointMethods } from "#src/core/design/document.ts";
+import type { Endpoint } from "#src/core/design/document.ts";
+import { endpointMethods } from "#src/core/design/entities/endpoint.ts";
 import { toEndpointRow } from "#src/core/design/entity-and-endpoint-rows.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { endpointName, entityName, journeyLabel } from "#src/core/design/names.ts";

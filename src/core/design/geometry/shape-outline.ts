@@ -1,6 +1,6 @@
 import type { Position } from "../document.ts";
-import type { Box } from "../geometry/box.ts";
-import type { Shape } from "./style.ts";
+import type { Shape } from "../style/style.ts";
+import type { Box } from "./box.ts";
 
 /** The x and y of a corner, or of a cubic Bézier curve's two control points and its end, as fractions of the box. */
 type Step = readonly number[];
