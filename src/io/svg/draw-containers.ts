@@ -113,8 +113,7 @@ export function drawContainers(scene: Scene, options: ContainerOptions, palette:
     const space = { container: box, members, routes: lines, hasIcon: hasIcon || logo !== null };
     const usual = placeTitle(box, titleTextOf(name, node.description), size, space.hasIcon, lines);
     const canGrow = legibleSize > titleSizes.small && node.description === undefined;
-    const enlarged = canGrow ? enlargeTitle(name, legibleSize, space) : usual;
-    const title = enlarged.fontSize >= usual.fontSize ? enlarged : usual;
+    const title = canGrow ? enlargeTitle(name, legibleSize, space, usual) : usual;
     const textStyle = { size: title.fontSize, ink, isStrong: isBold && !canGrow };
     const { x, y, width } = title.bounds;
     const severity = severityOf(id);

@@ -1,6 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { clearOfLines, titleInset } from "#src/core/design/geometry/container-title.ts";
+import { clearOfLines, isCrossed, titleInset } from "#src/core/design/geometry/container-title.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { containerPadding } from "#src/core/design/node-sizes.ts";
 import { minOf } from "#src/core/util/collections.ts";
@@ -34,11 +34,22 @@ const capHeight = 0.73;
 const iconSide = 26;
 const gap = 5;
 
+/** A title gives up this much of its size, at most, to get out of a line's way. */
+const shrinkFactors = [1, 0.85, 0.75, 0.65] as const;
+
+/** Returns the largest title that no line crosses, or else the largest one. Keeps `usual` if there's no space to grow. */
+export function enlargeTitle(text: string, wantedSize: number, space: TitleSpace, usual: PlacedTitle): PlacedTitle {
+  const largest = setTitle(text, wantedSize, space);
+  if (largest.fontSize < usual.fontSize) return usual;
+  const titles = shrinkFactors.map((factor) => setTitle(text, factor * largest.fontSize, space));
+  return titles.find(({ bounds }) => !isCrossed(bounds, space.routes)) ?? largest;
+}
+
 /**
  * Sets a title of regular weight as near to `wantedSize` as the container's width and top padding allow. An image has
  * no collapse button, so the title can use the whole width.
  */
-export function enlargeTitle(text: string, wantedSize: number, space: TitleSpace): PlacedTitle {
+function setTitle(text: string, wantedSize: number, space: TitleSpace): PlacedTitle {
   const { container, members, routes, hasIcon } = space;
   const freeHeight = minOf(members, ({ y }) => y - container.y, containerPadding.top);
   const height = Math.max(minHeight, freeHeight);

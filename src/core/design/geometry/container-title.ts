@@ -72,6 +72,10 @@ export function clearOfLines(defaultBox: Box, availableWidth: number, routes: It
   return defaultBox;
 }
 
+export function isCrossed(title: Box, routes: Iterable<readonly Position[]>): boolean {
+  return crossingsOf(title, routes).some(([from, to]) => from < title.x + title.width && to > title.x);
+}
+
 /** Returns the x intervals where edges cross a box's vertical range, sorted left to right. */
 function crossingsOf({ y, height }: Box, routes: Iterable<readonly Position[]>) {
   const blockedSpans: (readonly [from: number, to: number])[] = [];

@@ -65,6 +65,8 @@ interface Port {
   readonly isPointed: boolean;
   /** Offset of the other box's center from this box's center, measured along the side. */
   readonly toward: number;
+  /** For a line that's level with an icon, how far its other end is. The longer of two such lines passes above. */
+  readonly levelLength: number;
   /** All ports on the same side, including this one. */
   readonly siblings: readonly Port[];
   /** The canvas coordinate along the side. */
@@ -142,7 +144,10 @@ export function edgePorts(
       const offsets = members.map((member) => offsetOf(member, side));
       const toward = offsets.includes(0) ? 0 : ((end === "source" ? 1 : -1) * sum(offsets)) / offsets.length;
       const isPointed = (sided.edge.shapes?.[end] ?? "rectangle") !== "rectangle";
-      const port = { box: portBoxOf(sided, end, side), side, isPointed, toward, siblings, at: 0, isFixed: false };
+      const isLevelWithIcon = toward === 0 && exitAxisOf(side) === "x" && sided.edge.icons?.[end] !== undefined;
+      const levelLength = isLevelWithIcon ? Math.abs(sided.target.x - sided.source.x) : 0;
+      const box = portBoxOf(sided, end, side);
+      const port = { box, side, isPointed, toward, levelLength, siblings, at: 0, isFixed: false };
       siblings.push(port);
       return port;
     };
@@ -197,8 +202,9 @@ export function facingSides(source: Box, target: Box, isSelfLoop = false): { rea
 
 function spreadPorts(ports: Port[]): void {
   // The sort is stable, so ties keep their file order.
-  ports.sort(ascending(({ toward }) => toward));
-  const straight = ports.findIndex(({ toward }) => toward === 0);
+  ports.sort((one, other) => one.toward - other.toward || other.levelLength - one.levelLength);
+  const shortest = ports.findLastIndex(({ levelLength }) => levelLength > 0);
+  const straight = shortest === -1 ? ports.findIndex(({ toward }) => toward === 0) : shortest;
   for (const [index, port] of ports.entries()) {
     const { box, side } = port;
     // A step number would cover an arrowhead near the top of the left side.
