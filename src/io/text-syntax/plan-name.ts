@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { recognizeName, recognizeNodeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { planExactFacts } from "./declarations/exact-items.ts";
@@ -93,7 +93,7 @@ function withHostingInName(component: ParsedNodeFields, text: string): ParsedNod
 export function inferKindFromName(design: Design, id: string): { readonly kind: string; readonly name: string } | null {
   const node = design.nodes.get(id);
   if (node?.name === undefined || node.shape !== undefined) return null;
-  const { kind, name } = recognizeName(node.name);
+  const { kind, name } = recognizeNodeName(node);
   const isOther = kind !== null && kind !== node.kind && kind !== undecided;
   return isOther && catalog.get(kind)?.isContainer === catalog.get(node.kind)?.isContainer ? { kind, name } : null;
 }

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { type NameEntry, nameEntries } from "#src/core/component-api/names/name-table.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
@@ -17,9 +18,14 @@ interface RecognizedName {
 /** Returns the component type and standard spelling for a name. If `isGroup` is true, only container types match. */
 export function recognizeName(text: string, isGroup = false): RecognizedName {
   const { kind, containerKind } = parseName(text);
-  // The term "us-east" is a region, but "us-east-1a" is a zone.
-  const namesGroup = isGroup || (kind !== null && containerKind !== null && kindDirectory.isContainer(kind));
-  return { kind: namesGroup ? containerKind : kind, name: normalizeSpelling(text) };
+  return { kind: isGroup ? containerKind : kind, name: normalizeSpelling(text) };
+}
+
+/** Reads a container's name as a group's, such as "us-central1-a", unless it names a component. */
+export function recognizeNodeName({ name = "", kind: currentKind }: DesignNode): RecognizedName {
+  const { kind } = parseName(name);
+  const namesComponent = kind !== null && !kindDirectory.isContainer(kind);
+  return recognizeName(name, kindDirectory.isContainer(currentKind) && !namesComponent);
 }
 
 /**

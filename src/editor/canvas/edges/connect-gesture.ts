@@ -6,7 +6,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { touchesShape } from "#src/core/design/style/shapes.ts";
 import type { Side } from "#src/core/design/style/style.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { newComponentSize, newEdge } from "#src/editor/shared/components/node-creation.ts";
+import { newCenterAt, newComponentSize, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -76,7 +76,8 @@ export function startConnection(
       if (start.edge === undefined) deselectOnReturn(tools, start.from);
     } else if (start.edge === undefined) {
       const caller = canvas.getState().boxes.get(start.from);
-      const preferredCenter = caller === undefined ? released : computeNewNodeCenter(caller, released);
+      const wanted = newCenterAt(session.getDiagram(), released);
+      const preferredCenter = caller === undefined ? wanted : computeNewNodeCenter(caller, wanted);
       const center = findFreeCenterInColumn(
         getObstacleBoxes(tools),
         preferredCenter,

@@ -3,6 +3,8 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { sides } from "#src/core/design/style/style.ts";
+import { numberingSlice } from "#src/editor/shared/journeys/numbering-state.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { consumeEvent } from "#src/editor/widgets/dom-events.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
@@ -31,7 +33,9 @@ function HandleElements({ id }: { readonly id: string }) {
   const style = { "--pixel": useUnitsPerPixel() } as CSSProperties;
   const node = useSession(({ diagram }) => diagram.nodes.get(id));
   const canConnect = useSession(({ tool }) => tool === "select" || tool === "arrow");
-  if (node === undefined || !canConnect) return null;
+  // A handle would take the click on a line's end.
+  const isNumbering = useUi(numberingSlice, (numbering) => numbering !== null);
+  if (node === undefined || !canConnect || isNumbering) return null;
   // A click on the band still selects the node.
   const awaitDrag = (down: PointerEvent): void => {
     let isWaiting = down.button === 0;

@@ -1,9 +1,11 @@
 import { catalog } from "#library/catalog.ts";
+import { styledEdges } from "#src/analysis/appearance/styled-edges.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { type Box, roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { findNearbyObstacles } from "../edges/edge-routes.ts";
 
@@ -35,8 +37,8 @@ export function findAddedItems(before: Design, after: Design): AddedItems {
     return node === undefined || (existing !== undefined && !isMoved) ? [] : [{ node, box }];
   };
   const addedEdges = [...after.edges.values()].filter(({ id }) => !before.edges.has(id));
-  const routes =
-    addedEdges.length === 0 ? new Map() : routeEdges(findNearbyObstacles(obstacles, addedEdges), addedEdges);
+  const ends = styledEdges({ ...after, edges: indexById(addedEdges) }, catalog);
+  const routes = ends.length === 0 ? new Map() : routeEdges(findNearbyObstacles(obstacles, ends), ends);
   return {
     nodes: [...nodeBoxes].flatMap(([id, box]) => ifAddedOrMoved(id, box)),
     containers: containers.flatMap(({ id, box }) => ifAddedOrMoved(id, box)),

@@ -8,6 +8,7 @@ import { renderKindIcon } from "#src/editor/shared/kind-assets.ts";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
 import { startTimer } from "#src/editor/widgets/schedule.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { boxStyle, CanvasPortal } from "../portals.tsx";
@@ -107,9 +108,10 @@ function revealGhosts(tools: CanvasTools, items: readonly GhostItem[]): void {
 
 function GhostNode({ node, box }: { readonly node: DesignNode; readonly box: Box }) {
   const instances = node.settings?.["instances"];
+  const isIcon = node.cardStyle === "icon";
   return (
-    <div className={styles["card"]} style={boxStyle(box)} data-ghost={node.id}>
-      {renderKindIcon(node.kind, 20)}
+    <div className={classNames(styles["card"], isIcon && styles["icon"])} style={boxStyle(box)} data-ghost={node.id}>
+      {renderKindIcon(node.kind, isIcon ? 56 : 20)}
       <span className={styles["name"]}>
         {node.name ?? catalog.get(node.kind)?.title}
         {typeof instances === "number" && instances > 1 ? (

@@ -2,11 +2,9 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Position } from "#src/core/design/document.ts";
-import { centerOf, zeroPoint } from "#src/core/design/geometry/box.ts";
-import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { numberingOriginals } from "#src/editor/session/number-originals.ts";
-import { createNode, isCallable, newComponentSize } from "#src/editor/shared/components/node-creation.ts";
+import { isCallable, newCenterAt, newComponentSize } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
 import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import {
@@ -29,13 +27,9 @@ export function insertNewNode(tools: CanvasTools, nodeSpec: ComponentChoice, cen
   return id !== null && insertChoice(tools, id, { center: findCenterOnLine(tools, center) }, { component: nodeSpec });
 }
 
-/** Returns a free center for a new component. An icon is above its box's center, and it's what goes on the line. */
-function findCenterOnLine(tools: CanvasTools, { x, y }: Position): Position {
+function findCenterOnLine(tools: CanvasTools, point: Position): Position {
   const design = tools.session.getDiagram();
-  const size = newComponentSize(design);
-  const icon = iconBoxOf(createNode(design, { kind: "service" }, zeroPoint, null));
-  const drop = icon === undefined ? 0 : size.height / 2 - centerOf(icon).y;
-  return findFreeCenterInColumn(getObstacleBoxes(tools), { x, y: y + drop }, size);
+  return findFreeCenterInColumn(getObstacleBoxes(tools), newCenterAt(design, point), newComponentSize(design));
 }
 
 /** Opens the picker for inserting a node into the selected edge. Returns false if no edge is selected. */

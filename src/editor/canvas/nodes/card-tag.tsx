@@ -1,3 +1,4 @@
+import { useNodeId } from "@xyflow/react";
 import { memo, type ReactElement, useLayoutEffect, useMemo } from "react";
 import { cardScales, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { type TagAppearance, tagShapeOf } from "#src/analysis/appearance/card-status.ts";
@@ -18,7 +19,9 @@ interface CardTagProps extends TagAppearance, Size {
 }
 
 export const CardTag = memo(function CardTag(props: CardTagProps): ReactElement {
-  const { id, text, tone, level, hasStep } = props;
+  const { text, tone, level, hasStep } = props;
+  // A drag that copies shows each node twice, under two IDs.
+  const id = useNodeId() ?? props.id;
   const session = useSessionCommands();
   const { width, height, below } = tagShapeOf(props, level, props.isContained, props.drop);
   const shape = useMemo(() => ({ width, height, below }), [width, height, below]);

@@ -1,3 +1,4 @@
+import { useNodeId } from "@xyflow/react";
 import { type CSSProperties, type ReactElement, type ReactNode, useLayoutEffect } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
@@ -44,9 +45,11 @@ export function IconCard(props: IconCardProps): ReactElement {
   const { icon, box, text, align, count } = layout;
   const { x, y, width, height } = layout.visible;
   const session = useSessionCommands();
+  // A drag that copies shows each node twice, under two IDs.
+  const flowId = useNodeId() ?? node.id;
   useLayoutEffect(
-    () => registerLabel(session, node.id, { x, y, width, height }),
-    [session, node.id, x, y, width, height],
+    () => registerLabel(session, flowId, { x, y, width, height }),
+    [session, flowId, x, y, width, height],
   );
   const textStyle: CSSProperties = { ...styleOf({ ...text, x: text.x - box.x, y: text.y - box.y }), textAlign: align };
   const ownColors: CSSProperties = {

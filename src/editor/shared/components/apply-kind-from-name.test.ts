@@ -86,6 +86,10 @@ test.each([
   expect(notice?.action).toBeUndefined();
 });
 
-test("makes a zone of a new container that has a zone's code as its name", () => {
-  expect(kindOf(sessionAfterRename("area (boundary) { api }", "area", "us-east-1a"), "area")).toBe("availability-zone");
+test.each([
+  ["us-east-1a", "availability-zone"],
+  ["us-central1-a", "availability-zone"],
+  ["us-central1", "region"],
+])("a new container named %s becomes a %s", (name, kind) => {
+  expect(kindOf(sessionAfterRename("area (boundary) { api }", "area", name), "area")).toBe(kind);
 });

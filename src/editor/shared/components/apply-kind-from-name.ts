@@ -2,7 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
 import { nameDecidesType, rulesOutType } from "#src/analysis/inference/names/name-decides-type.ts";
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
-import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
+import { recognizeNodeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
@@ -41,20 +41,21 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   const design = session.getDiagram();
   const node = design.nodes.get(id);
   if (node === undefined) return;
-  const named = recognizeName(node.name ?? "");
+  const named = recognizeNodeName(node);
   const isInferred = isGuessed(node, "kind");
   // The rename already inferred the component type, so only normalize the name's spelling.
   if (isInferred && named.kind === node.kind && named.name !== node.name)
     session.runOrNotify(`Rename to ${named.name}`, renameNode, { id, name: named.name });
   const term = parseName(node.name ?? "").decidedBy;
   const kind = catalog.get(named.kind ?? "");
-  if (term === null || kind === undefined) return;
+  // A region's code, such as "us-central1", is no term.
+  if (kind === undefined || (term === null && !kind.isContainer)) return;
   const args = { id, kind: kind.id, name: named.name };
-  const label = `Change to ${term.nameClass === "product" && !kind.isContainer ? term.spelling : kind.title}`;
+  const label = `Change to ${term?.nameClass === "product" && !kind.isContainer ? term.spelling : kind.title}`;
   const fitsSettings = kindDirectory.checkSettings(kind.id, userSettings(node)).length === 0;
   // The node's connections must have ruled out the type that its name suggests.
   if (isInferred && fitsSettings) return;
-  if (isNew && fitsSettings && node.guessed !== undefined && nameDecidesType(term, node.kind)) {
+  if (isNew && fitsSettings && node.guessed !== undefined && term && nameDecidesType(term, node.kind)) {
     session.runOrNotify(label, guessKindFromName, args);
     return;
   }
@@ -64,6 +65,6 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   if (kind.role === "source" && (!isUndecided || edgesTo(design, id).length > 0)) return;
   const change = () => void session.runOrNotify(label, changeKindAndName, args);
   if (isUndecided || (isNew && kind.isContainer && !hasKeys(userSettings(node)))) change();
-  else if (kind.isContainer || term.nameClass !== "generic" || rulesOutType(term, node.kind))
+  else if (term === null || kind.isContainer || term.nameClass !== "generic" || rulesOutType(term, node.kind))
     session.notify("info", `The type and settings of ${node.name ?? id} are unchanged.`, { label, run: change });
 }

@@ -7,7 +7,8 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from "#src/core/design/document.ts";
-import { roundPoint, type Size } from "#src/core/design/geometry/box.ts";
+import { centerOf, roundPoint, type Size, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nextNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, iconCardSize, nodeSize } from "#src/core/design/node-sizes.ts";
@@ -52,6 +53,12 @@ export function initialNodeSize(design: Design, { kind, variant }: NodeChoice): 
 
 export function newComponentSize(design: Design): Size {
   return cardStyleOf(design, kindDirectory.isContainer) === "icon" ? iconCardSize : nodeSize;
+}
+
+/** Returns the center of a new component that appears at a point. An icon is above the center of its box. */
+export function newCenterAt(design: Design, point: Position): Position {
+  const icon = iconBoxOf(createNode(design, { kind: "service" }, zeroPoint, null));
+  return icon === undefined ? point : { x: point.x, y: point.y + iconCardSize.height / 2 - centerOf(icon).y };
 }
 
 function variantFields({ variant }: NodeChoice): Partial<DesignNode> {

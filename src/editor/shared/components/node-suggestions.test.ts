@@ -48,3 +48,9 @@ test("components that can't be called aren't suggested", () => {
   expect(titles("api", "client", "api; fans (client)")).not.toContain("Client");
   expect(titles("api", "fans", "api; fans (client)")).toEqual(["“fans”: plain box, set type later"]);
 });
+
+test("a typed name of several words comes first as it is, with its type", () => {
+  expect(titles("api", "Cloud Monitoring", "api")[0]).toBe("“Cloud Monitoring”: Monitoring");
+  expect(titles("api", "Amazon CloudFront", "api")[0]).toBe("“Amazon CloudFront”: CDN");
+  expect(titles("api", "load balancer", "api")[0]).toBe("Load balancer");
+});

@@ -1,4 +1,5 @@
 import { catalog, kindTitle } from "#library/catalog.ts";
+import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import {
   type ComponentChoice,
   type ComponentEntry,
@@ -79,7 +80,7 @@ export function searchAllSuggestions(query: string): readonly NodeSuggestion[] {
 /**
  * Suggests what to connect next, best first. For an empty query, it returns the usual successors, the nearest
  * unconnected node, and a plain box. Otherwise, it returns existing nodes whose names start with the query, matching
- * types and products, and a plain box named after the query.
+ * types and products, and a box named after the query, which comes first if that name has a type.
  * @param from The calling node, or null if there's no caller.
  */
 export function suggestNextNodes(design: Design, from: string | null, query: string): readonly NodeSuggestion[] {
@@ -112,11 +113,22 @@ function suggestionsForQuery(others: readonly DesignNode[], query: string): read
     .slice(0, maxExistingMatches);
   const found = searchSuggestions(query, (kind) => isCallable(kind) && kind !== plainKind);
   const name = query.trim();
-  const plain = {
+  const typed = {
     ...newNodeSuggestion({ kind: plainKind }, `“${name}”`, "plain box, set type later"),
     selection: { component: { kind: plainKind }, name },
   };
-  return [...existing.map(existingNodeSuggestion), ...found, plain];
+  const onCanvas = existing.map(existingNodeSuggestion);
+  const kind = kindOfFullName(name, found);
+  if (kind === null) return [...onCanvas, ...found, typed];
+  return [...onCanvas, { ...typed, kind, hint: kindTitle(kind) }, ...found];
+}
+
+/** Returns the type of a name of several words, such as "Cloud DNS", unless a search result has that very name. */
+function kindOfFullName(name: string, found: readonly NodeSuggestion[]): string | null {
+  const words = normalizeForSearch(name);
+  if (!words.includes(" ") || found.some(({ title }) => normalizeForSearch(title) === words)) return null;
+  const { kind } = parseName(name);
+  return kind !== null && isCallable(kind) ? kind : null;
 }
 
 /** Searches component types and products, best match first. */
