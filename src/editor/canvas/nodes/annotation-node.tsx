@@ -10,9 +10,10 @@ import {
 import { shapeMarks } from "#src/analysis/appearance/marks/box-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
-import type { Annotation } from "#src/core/design/document.ts";
+import type { Annotation, DesignNode } from "#src/core/design/document.ts";
 import { annotationFontOf, fitsContent, wholeTextScale } from "#src/core/design/geometry/annotation-text.ts";
 import { maxTextEms } from "#src/core/design/geometry/fit-text-width.ts";
+import { layoutIconLabel, placeIcon } from "#src/core/design/geometry/icon-box.ts";
 import { hasLeaderLine, noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { shapeNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { isOutlinedShape } from "#src/core/design/style/shapes.ts";
@@ -29,7 +30,7 @@ import { EdgeAnchor } from "../edge-anchor.tsx";
 import { Marks } from "../marks.tsx";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
 import { InlineTextEditor } from "../text/inline-text-editor.tsx";
-import { CardHeader } from "./card-header.tsx";
+import { IconCard } from "./icon-card.tsx";
 import { Resizer } from "./resizer.tsx";
 
 const LazyImage = lazyComponent(
@@ -51,7 +52,7 @@ export const AnnotationNode = memo(function AnnotationNode({
   const { type, text = "" } = record;
   const level = useCanvas(({ renaming, size }) => {
     if (renaming === id) return null;
-    return type === "note" || hasIcon ? textLevelOf(size) : "whole";
+    return type === "note" ? textLevelOf(size) : "whole";
   });
   const isEditing = level === null;
   // Zoomed out, a note's text grows with the names of components, and stays a little smaller.
@@ -94,26 +95,27 @@ export const AnnotationNode = memo(function AnnotationNode({
             <LazyImage record={record} />
           </Suspense>
         ) : null}
-        {hasIcon && level !== null && (
-          <div aria-hidden="true">
-            <CardHeader
-              node={shape}
-              caption=""
-              subtitle=""
-              level={level}
-              isSketch
-              editing={null}
-              width={width}
-              height={height}
-            />
-          </div>
-        )}
+        {hasIcon && !isEditing && <AnnotationIcon node={shape} />}
         {isEditing && <SourceEditor record={record} />}
       </div>
       {selected && !isEditing && type !== "freehand" && <Resizer record={record} />}
     </>
   );
 });
+
+/** An icon and its caption, without the metrics and handles of a component. */
+function AnnotationIcon({ node }: { readonly node: DesignNode }): ReactNode {
+  const label = layoutIconLabel(node, { name: node.name ?? "" });
+  const data = { ...label.name, lines: [] };
+  const layout = { ...label, icon: placeIcon(node), visible: label.box, data, count: "" };
+  return (
+    <div aria-hidden="true">
+      <IconCard node={node} layout={layout} hasFill={false} isMarked={false} editing={null} metrics={null}>
+        {null}
+      </IconCard>
+    </div>
+  );
+}
 
 interface LeaderLineProps {
   readonly note: Annotation;

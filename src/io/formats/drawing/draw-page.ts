@@ -1,3 +1,4 @@
+import { bottomOf } from "#src/core/design/geometry/box.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import type { Decoration, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
 import { drawLine } from "./draw-line.ts";
@@ -32,7 +33,7 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
     const { appearance, extras } = drawShape(shape, visual.role === "group");
     const parent = groupOf(visual, items)?.shape.key;
     const own = inFront({ ...appearance, parent });
-    if (items.has(visual)) appearances.set(visual, own);
+    if (items.has(visual)) appearances.set(visual, withSpaceForCaption(own, visual));
     // A pinned piece is in front of its component, so one that's behind it can't be pinned.
     const pieceOf = appearances.get(wholeOf(visual))?.key;
     if (!items.has(visual)) decorations.push({ ...own, pieceOf });
@@ -44,6 +45,13 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
     for (const item of drawLine(line, shapesByKey)) decorations.push(item.type === "arrow" ? item : inFront(item));
   }
   return { appearances, decorations };
+}
+
+/** An icon shows its metrics where its name would be, so they go below a caption that's a separate text. */
+function withSpaceForCaption(appearance: DrawnAppearance, { box, shape }: Visual): DrawnAppearance {
+  const overhang = bottomOf(box) - bottomOf(shape.box);
+  if (appearance.text !== "" || overhang <= 0) return appearance;
+  return { ...appearance, captionLook: { textOffset: { x: 0, y: overhang } } };
 }
 
 function groupOf({ parent }: Visual, items: ReadonlySet<Visual>): Visual | undefined {

@@ -92,7 +92,7 @@ test.each(["rotation=90", "rotation=-270"])(
   },
 );
 
-test("keeps the dashes of a line that isn't an async call", () => {
+test("keeps the dashes of a line, whether or not it's an async call", () => {
   const { edges } = importCells(
     ...["Stock", "Mail", "Tax"].map((name, row) => mxVertex(name, `${name} service`, [500, 200 * row, 200, 80], font)),
     mxEdge("query", "api", "Stock", "dashed=1", "GET /stock"),
@@ -102,7 +102,7 @@ test("keeps the dashes of a line that isn't an async call", () => {
   const drawn = [...edges.values()].filter(({ source }) => source === "order-service");
   expect(drawn.map(({ dash, settings }) => [dash, settings?.["mode"]])).toEqual([
     ["dashed", undefined],
-    [undefined, "asynchronous"],
+    ["dashed", "asynchronous"],
     ["solid", undefined],
   ]);
 });
