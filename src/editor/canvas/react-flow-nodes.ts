@@ -116,6 +116,12 @@ function containerNode(record: DesignNode, depth: number, selected: boolean): Fl
   };
 }
 
+/** The strokes and shapes that draw an imported component pass clicks on to it, except on their text. */
+export function isArtwork({ type, shape, icon, image, pinnedTo, zIndex }: Annotation): boolean {
+  const isDrawn = type === "freehand" || (shape !== undefined && (icon ?? image) === undefined);
+  return isDrawn && pinnedTo !== undefined && zIndex !== undefined;
+}
+
 function annotationNode(record: Annotation, zIndex: number, selected: boolean): AnnotationNode {
   return {
     ...baseNodeProps(record, selected, flowAnnotationSize(record)),
@@ -123,7 +129,7 @@ function annotationNode(record: Annotation, zIndex: number, selected: boolean): 
     type: record.type === "arrow" ? "arrow" : "annotation",
     zIndex,
     // Frames receive pointer events only on their title and border, and drawings and arrows only on their strokes.
-    ...(record.type === "frame" || record.type === "freehand" || record.type === "arrow"
+    ...(record.type === "frame" || record.type === "freehand" || record.type === "arrow" || isArtwork(record)
       ? { style: { pointerEvents: "none" as const } }
       : {}),
   };

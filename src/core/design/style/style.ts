@@ -88,6 +88,12 @@ export interface ExactBoxStyle extends ExactStyle {
   readonly zIndex?: number;
 }
 
+/** An imported name as its author wrote it, such as with line breaks. The diagram shows `text` until the name changes. */
+export interface DrawnName {
+  readonly name: string;
+  readonly text: string;
+}
+
 /** The exact line of an imported drawing. It applies only while its ends are still that far apart. */
 export interface Course {
   /** The x, y pairs from the tail to the head, relative to the center of the source. */
@@ -112,6 +118,7 @@ export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | 
 
 /** How a connection is drawn. */
 export interface EdgeStyle extends LineStyle {
+  readonly drawnName?: DrawnName;
   /** The line ends at the first of these groups that contains only that end. Other IDs are ignored. */
   readonly groupEnds?: readonly string[];
 }

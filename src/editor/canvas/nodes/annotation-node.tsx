@@ -28,7 +28,7 @@ import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { textLevelOf } from "../detail-levels.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
 import { Marks } from "../marks.tsx";
-import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
+import { descriptionId, type AnnotationNode as Flow, isArtwork } from "../react-flow-nodes.ts";
 import { InlineTextEditor } from "../text/inline-text-editor.tsx";
 import { IconCard } from "./icon-card.tsx";
 import { Resizer } from "./resizer.tsx";
@@ -83,6 +83,7 @@ export const AnnotationNode = memo(function AnnotationNode({
           styles["annotation"],
           styles[type],
           selected && styles["selected"],
+          isArtwork(record) && styles["artwork"],
           isDimmed && styles["aside"],
         )}
       >

@@ -1,4 +1,13 @@
-import { type Box, bottomRightOf, boxAround, centerOf, moveBox, pointBox } from "#src/core/design/geometry/box.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import {
+  type Box,
+  bottomRightOf,
+  boxAround,
+  centerOf,
+  expandBox,
+  moveBox,
+  pointBox,
+} from "#src/core/design/geometry/box.ts";
 import { outsidePlacements } from "#src/core/design/geometry/exact-text.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
@@ -6,7 +15,7 @@ import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import type { BoxLook, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
 import type { Shape, Stroke } from "./drawing.ts";
-import { textOffsetTo } from "./text-offset.ts";
+import { textOffsetTo, textPadding } from "./text-offset.ts";
 
 interface DrawnShape {
   readonly appearance: DrawnAppearance;
@@ -39,7 +48,13 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   // An icon's name is always outside it.
   const isTextCovered = text !== "" && shape.labelSide === undefined && (extras.length > 0 || whole.isIcon);
   if (!isTextCovered) return { appearance: body, extras };
-  return { appearance: { ...body, text: "" }, extras: [...extras, { ...onlyText, key: `${key}:text` }] };
+  const ownText = { ...trimText(onlyText, shape.labelBox), key: `${key}:text` };
+  return { appearance: { ...body, text: "" }, extras: [...extras, ownText] };
+}
+
+/** A text with its shape's whole box would take the clicks on that shape, and on its members. */
+function trimText(text: DrawnAppearance, letters: Box | undefined): DrawnAppearance {
+  return letters ? { ...text, box: expandBox(letters, textPadding), look: omit(text.look, "textOffset") } : text;
 }
 
 function appearanceOf(shape: Shape): DrawnAppearance {

@@ -25,9 +25,9 @@ export interface Shape extends DrawnElement {
   readonly form: "box" | "frame" | "icon" | "text" | "note" | "junction";
   /** As the tool displays it, after any rotation. In absolute coordinates. */
   readonly box: Box;
-  /** The area of a label that's drawn outside the shape. */
+  /** The area that the label's letters cover. */
   readonly labelBox?: Box | undefined;
-  /** The side of the shape that `labelBox` is on. */
+  /** Set if `labelBox` is outside the shape. */
   readonly labelSide?: Side | undefined;
   /** The color behind the label. */
   readonly labelFill?: string | undefined;

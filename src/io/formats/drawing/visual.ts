@@ -74,7 +74,7 @@ export function nestShapes(shapes: readonly Shape[]): Visual[] {
   const visuals = shapes.map(
     (shape): Visual => ({
       shape,
-      box: shape.labelBox === undefined ? shape.box : boundingBoxOf([shape.box, shape.labelBox]),
+      box: shape.labelBox && shape.labelSide ? boundingBoxOf([shape.box, shape.labelBox]) : shape.box,
       role: shape.form === "text" || shape.form === "note" || shape.form === "junction" ? shape.form : "component",
       label: shape.label,
       icon: shape.icon,

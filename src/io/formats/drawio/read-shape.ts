@@ -68,7 +68,7 @@ export function readShape(cell: Cell, stored: Box): Shape {
     record,
     form,
     box: isTrimmed ? textBox : box,
-    labelBox: isOutside ? letters : undefined,
+    labelBox: label === "" ? undefined : letters,
     labelSide: isOutside ? sideAt(centerOf(letters), expandBox(box, letters.width / 2, letters.height / 2)) : undefined,
     labelFill: labelFillOf(cell),
     fontSize: appearance.fontSize ?? fontOf(style, false).size,
