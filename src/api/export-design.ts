@@ -6,11 +6,13 @@ import type { Design } from "#src/core/design/document.ts";
 import { type Format, formats, type TableName } from "#src/io/formats/formats.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { writeDesignText } from "#src/io/live-text/proposals/write-proposals.ts";
+import { allLogos } from "#src/io/logos/all-logos.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import type { ReportDocument } from "#src/io/report/document.ts";
 import type { PaperSize } from "#src/io/report/page-layout.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
+import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import { findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
@@ -39,12 +41,25 @@ type Writer = (design: Design, options: ExportOptions, renderers: Renderers) => 
 const buildDocument = (design: Design, options: ExportOptions): ReportDocument =>
   buildReport(reportContextOf(design, { ...options, date: today() }), { isFull: options.full === true });
 
+const diagramsOf = (design: Design, view: string | undefined): readonly Design[] | undefined =>
+  view === undefined ? undefined : [findViewDiagram(design, view)];
+
+const extensionOf = ({ extension }: Format): string => `.${extension.split(".").at(-1)}`;
+
+/** Returns one sentence for each thing that an export of this design leaves out or changes. */
+export async function listOmissions(design: Design, extension: string, view?: string): Promise<readonly string[]> {
+  if (extension === ".txt") return [describeOmissions(design) ?? []].flat();
+  const format = formats.find((candidate) => extensionOf(candidate) === extension);
+  return (await format?.describeLosses?.({ design, report: null, diagrams: diagramsOf(design, view) })) ?? [];
+}
+
 function createWriter({ title, needs = "", write }: Format): Writer {
   return async (design, { table = "parts", load = 1, scenario, view }) => {
     const exportInput = {
       design,
       table,
-      diagrams: view === undefined ? undefined : [findViewDiagram(design, view)],
+      diagrams: diagramsOf(design, view),
+      logos: allLogos,
       // A getter, because only some formats need the analysis report.
       get report() {
         const prepared = prepareWithScenario(design, scenario);
@@ -60,7 +75,7 @@ function createWriter({ title, needs = "", write }: Format): Writer {
 const writers: Readonly<Record<string, Writer>> = {
   ".json": (design) => printDesign(withStoredProducts(design)),
   ".txt": (design) => writeDesignText(design),
-  ...Object.fromEntries(formats.map((format) => [`.${format.extension.split(".").at(-1)}`, createWriter(format)])),
+  ...Object.fromEntries(formats.map((format) => [extensionOf(format), createWriter(format)])),
   ".svg": (design, options, { renderImage }) => renderImage(design, ".svg", options),
   ".png": (design, options, { renderImage }) => renderImage(design, ".png", options),
   ".md": (design, options) => writeMarkdown(buildDocument(design, options)),

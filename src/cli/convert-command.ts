@@ -1,7 +1,6 @@
-import { exportDesign, exportExtensions, sequenceExtensions } from "#src/api/export-design.ts";
+import { exportDesign, exportExtensions, listOmissions, sequenceExtensions } from "#src/api/export-design.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { TableName } from "#src/io/formats/formats.ts";
-import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
@@ -33,9 +32,8 @@ export async function convert(
     throw new InvalidInputError([
       `--journey: can't write a sequence diagram as ${extension}; expected .mmd, .svg, or .png`,
     ]);
-  const content = await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, (design) => {
-    const omissions = extension === ".txt" ? describeOmissions(design) : null;
-    if (omissions !== null) printToStderr(`${input}: ${omissions}`);
+  const content = await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, async (design) => {
+    for (const omission of await listOmissions(design, extension)) printToStderr(`${input}: ${omission}`);
     return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
   });
   if (extension === ".json" && typeof content === "string") writeDesign(input, output, content, force);

@@ -1,11 +1,10 @@
 import { extname } from "node:path";
 import { throwInvalidValue } from "#src/api/design-error.ts";
-import { exportDesign, sequenceExtensions } from "#src/api/export-design.ts";
+import { exportDesign, listOmissions, sequenceExtensions } from "#src/api/export-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { currentWording } from "#src/io/live-text/current-wording.ts";
 import { packDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
-import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
 import { checkExportable, pathWithin, writeWithBackup } from "./file-access.ts";
 import { maxResponseChars, type ToolArguments, type ToolContext, type ToolResponse } from "./tool.ts";
 
@@ -19,7 +18,7 @@ export async function exportOrView(design: Design, args: ToolArguments, context:
     throwInvalidValue("format", `doesn't match the extension of "out"`, "only one of them");
   if (args.journey !== undefined && !sequenceExtensions.includes(extension))
     throwInvalidValue("journey", `doesn't apply to ${extension}`, sequenceExtensions.join(", "));
-  const omissions = (extension === ".txt" && describeOmissions(design)) || [];
+  const omissions = await listOmissions(design, extension, args.view);
   if (target !== undefined) {
     if (file !== undefined && target.path === pathWithin(context.folder, "file", file).path)
       throwInvalidValue("out", "is the file to export", "another path");

@@ -113,7 +113,7 @@ test("another author's drawing keeps its styles, but not its icon colors", () =>
   expect([...nodes.values()].map(({ highlight }) => highlight)).toEqual(["red", undefined, undefined]);
   const [call, message] = edges.values();
   expect(call).toMatchObject({ color: "blue", weight: "thick", line: "straight", heads: "both" });
-  expect(Object.keys(message ?? {}).filter((key) => key in styleValues)).toEqual(["line"]);
+  expect(Object.keys(message ?? {}).filter((key) => key in styleValues)).toEqual(["line", "dash"]);
 });
 
 test("Mermaid draws shapes and keeps call modes, and deployment formats omit shapes", () => {

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { ascending } from "#src/core/util/collections.ts";
+import type { Logos } from "../logos/find-logo.ts";
 
 export const tableNames = ["parts", "connections", "journeys", "risks", "costs", "assumptions"] as const;
 
@@ -17,6 +18,8 @@ export interface ExportInput {
   readonly omitsAutoSizes?: boolean;
   /** Leaves guesses and defaults out of labels. Defaults to true if the design has no traffic. */
   readonly isSketch?: boolean | undefined;
+  /** Without these, an icon in a drawing is its type's glyph. */
+  readonly logos?: Logos | undefined;
 }
 
 /**
@@ -47,8 +50,13 @@ export interface Format {
   /** Describes what a design needs for this export to work. Set if `write` can return null. */
   readonly needs?: string;
   readonly write: (input: ExportInput) => Promise<string | null>;
+  /** Returns one sentence for each kind of visible detail that this design loses, beyond `loses`. */
+  readonly describeLosses?: (input: ExportInput) => Promise<readonly string[]>;
   readonly reader?: ReaderEntry;
 }
+
+const drawingContents =
+  "The diagram with counts, conditions, styles, icons, images, and notes. Importing it again restores settings and journeys.";
 
 const registry: readonly [Format, ...(Format | { readonly title: string; readonly reader: ReaderEntry })[]] = [
   {
@@ -69,18 +77,18 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "draw.io",
     extension: "drawio",
-    preserves:
-      "The diagram with counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
-    loses: "Gauges and metrics. Freehand strokes and images aren't shown in draw.io.",
+    preserves: drawingContents,
+    loses: "Gauges and metrics.",
+    describeLosses: async (input) => (await import("./drawio/write.ts")).describeDrawioLosses(input),
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
     reader: { folder: "drawio", order: 1, fileTypes: [".drawio", ".xml"] },
   },
   {
     title: "Excalidraw",
     extension: "excalidraw",
-    preserves:
-      "The diagram with counts, conditions, styles, and notes. Importing it again restores settings and journeys.",
-    loses: "Gauges and rates. Freehand strokes and images aren't shown in Excalidraw.",
+    preserves: drawingContents,
+    loses: "Gauges and metrics.",
+    describeLosses: async (input) => (await import("./excalidraw/export-losses.ts")).describeExcalidrawLosses(input),
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
     reader: { folder: "excalidraw", order: 2, fileTypes: [".excalidraw"] },
   },

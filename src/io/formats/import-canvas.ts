@@ -3,7 +3,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { withHolders } from "#src/core/design/entities/holders.ts";
 import { type DesignReadResult, readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
+import { distanceBetween, offsetBetween, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
@@ -15,13 +15,14 @@ import { asList, asRecord, asString, type JsonRecord } from "../import/json-sour
 import { resolveKind } from "../import/resolve-kind.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
-import { applyStyleEdits, findStyleEdits } from "./apply-style-edits.ts";
+import { applyStyleEdits, findBoxEdits, findStyleEdits } from "./apply-style-edits.ts";
 import { readLabel } from "./bracketed-details.ts";
 import { type Drawing, type Line, maxSteps, toCoordinate, tooDenseMessage } from "./drawing/drawing.ts";
 import { toComponent } from "./drawing/drawing-to-graph.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
 import { isExported } from "./drawing/visual.ts";
 import { createUniqueNamer } from "./export-outline.ts";
+import { isPiece } from "./exported-piece.ts";
 import { reject } from "./format-reader.ts";
 import { restoreMarkdown } from "./note-text.ts";
 
@@ -51,17 +52,19 @@ const maxExportSteps = 8 * maxSteps;
 function findElements(drawing: ExportedDrawing) {
   const isFreeArrow = ({ record }: Line): boolean => asRecord(record)["type"] === "arrow";
   const lines = drawing.lines.filter((line) => !isFreeArrow(line));
-  const { visuals, links, looseWires } = interpretDrawing({ ...drawing, lines });
+  const wholes = drawing.shapes.filter(({ record }) => !isPiece(record));
+  const { visuals, links, looseWires } = interpretDrawing({ ...drawing, shapes: wholes, lines });
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
   const groupKeys = new Set(visuals.filter(({ role }) => role === "group").map(({ shape }) => shape.key));
   const shapes = visuals
     .filter((visual) => visual.label !== "" || isExported(visual) || linked.has(visual) || visual.role === "group")
     .map((visual) => {
-      const { key, box, form, style, owner = "" } = visual.shape;
+      const { key, form, style, owner = "" } = visual.shape;
       const hasOwner = drawing.hasOwners && isExported(visual) && groupKeys.has(owner);
       const isOutsideZone = drawing.hasOwners && isExported(visual) && visual.parent && isExported(visual.parent);
       const component = toComponent(visual, "");
-      const { record, edits } = findStyleEdits(visual.shape.record, form === "icon" ? undefined : style);
+      const styled = findStyleEdits(visual.shape.record, form === "icon" ? undefined : style);
+      const { record, box, edits } = findBoxEdits(styled.record, visual.shape.box, styled.edits);
       const isNote = visual.role !== "component" && visual.role !== "group";
       return {
         key,
@@ -73,12 +76,15 @@ function findElements(drawing: ExportedDrawing) {
         parent: hasOwner ? owner : isOutsideZone ? undefined : component.parent,
       };
     });
-  const arrows = links.map(({ wire: { line, label }, source, target }, index) => ({
-    key: links[index - 1]?.wire.line === line ? `${line.key}:${index}` : line.key,
-    ...readLine({ ...line, label }),
-    source: source.shape.key,
-    target: target.shape.key,
-  }));
+  const arrows = links.map(({ wire: { line, label }, source, target }, index) => {
+    const key = links[index - 1]?.wire.line === line ? `${line.key}:${index}` : line.key;
+    const read = readLine({ ...line, label });
+    const { exportedBackward, ...record } = asRecord(read.record);
+    if (exportedBackward !== true) return { key, ...read, source: source.shape.key, target: target.shape.key };
+    // The line is drawn from the connection's target, so its pins don't apply to the same ends.
+    const edits = filterKeys({ ...read.edits }, (name) => !name.endsWith("Side"));
+    return { key, ...read, record, edits, source: target.shape.key, target: source.shape.key };
+  });
   const freeArrows = drawing.lines.filter(isFreeArrow).map((line) => ({ ...line, ...readLine(line) }));
   return { shapes, arrows, freeArrows, looseCount: looseWires.length };
 }
@@ -105,15 +111,27 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     const origin = byId.get(parentId)?.box ?? zeroPoint;
     return { x: x - origin.x, y: y - origin.y };
   };
+  /** Subtracting coordinates leaves rounding errors, which aren't a move. */
+  const positionIn = (parentId: string | undefined, { box, record }: (typeof shapes)[number]) => {
+    const position = relativePosition(parentId, box);
+    const { x, y } = asRecord(asRecord(record)["position"]);
+    const stored = { x: toCoordinate(x), y: toCoordinate(y) };
+    return distanceBetween(stored, position) < 0.001
+      ? { position: stored, isMoved: false }
+      : { position, isMoved: true };
+  };
   const nodes = shapes
     .filter(({ isNote }) => !isNote)
     .map((shape) => {
       const stored = asRecord(shape.record);
       const isShape = "shape" in stored;
-      const { parent: _, ...record } = withDisplayedName(shape, isShape ? "" : stored["id"]);
+      const { parent: storedParent, ...record } = withDisplayedName(shape, isShape ? "" : stored["id"]);
       const added = isForeign(shape) ? resolveKind(shape.component) : undefined;
       const kind = added?.kind ?? asString(record["kind"]);
-      const parent = ids.get(shape.parent ?? "");
+      // In an imported drawing, groups can overlap, so a position doesn't tell the parent.
+      const lastParent = byId.has(asString(storedParent)) ? asString(storedParent) : undefined;
+      const keepsParent = !drawing.hasOwners && "zIndex" in stored && !positionIn(lastParent, shape).isMoved;
+      const parent = keepsParent ? lastParent : ids.get(shape.parent ?? "");
       const { width, height } = shape.box;
       return {
         ...record,
@@ -121,7 +139,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
         kind,
         ...(added && { guessed: added.isGuessed ? { kind: "name" } : {} }),
         ...definedFields({ product: added?.product, description: added && shape.component.subtitle, parent }),
-        position: relativePosition(parent, shape.box),
+        position: positionIn(parent, shape).position,
         ...(kinds.isContainer(kind) && { size: { width, height } }),
       };
     });
@@ -151,7 +169,9 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
       const { ids: members, note } =
         isForeign(arrow) || merged.length > 0 ? groups.resolve(link, end) : { ids: [link[end]], note: null };
       if (note !== null) groupNotes.add(note);
-      return members.filter(isComponent);
+      // A display-only line can end at a group itself.
+      const isKept = merged.length === 0 && own["drawnOnly"] === true && own[end] === link[end];
+      return isKept ? members : members.filter(isComponent);
     });
     const fields = { ...own, ...(isForeign(arrow) && { guessed: {} }) };
     const [id = "", before] = [ids.get(arrow.key), edges.length];
@@ -167,7 +187,8 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     const { parent, pinnedTo, ...note } = asRecord(record);
     const exported = asString(note["text"]).slice(0, limits.textFieldLength);
     // A table that follows the design has no text of its own.
-    const text = "shows" in note || isSameLabel(name, exported) ? exported : restoreMarkdown(name, exported);
+    const isUnedited = "shows" in note || isSameLabel(name, exported);
+    const text = isUnedited ? exported : "fontSize" in note ? name : restoreMarkdown(name, exported);
     return {
       type: "note",
       ...note,
@@ -178,7 +199,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
   };
   const notes = shapes
     .filter(({ isNote }) => isNote)
-    .map((note) => ({ ...toAnnotation(note), position: relativePosition(anchorIdOf(note.record), note.box) }));
+    .map((note) => ({ ...toAnnotation(note), position: positionIn(anchorIdOf(note.record), note).position }));
   const unexported = asList(file["annotations"]).map(asRecord);
   const unexportedIds = new Set(unexported.map(({ id }) => id));
   const pointers = freeArrows.map((arrow) => {
@@ -188,9 +209,11 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     const movedEnds = [arrow.start, arrow.end].map(({ key = "", point = zeroPoint }, index) => {
       const stored = asRecord(asList(ends)[index]);
       if (byId.has(ids.get(key))) return { at: ids.get(key) };
-      // The other tool doesn't show images and freehand strokes, so an arrow to one is loose there.
+      // Older exports show no images or freehand strokes, so an arrow to one is loose there.
       if (unexportedIds.has(stored["at"])) return stored;
-      return offsetBetween(origin, relativePosition(anchorIdOf(arrow.record), point));
+      const moved = offsetBetween(origin, relativePosition(anchorIdOf(arrow.record), point));
+      const before = { x: toCoordinate(stored["x"]), y: toCoordinate(stored["y"]) };
+      return distanceBetween(before, moved) < 0.001 ? before : moved;
     });
     return { ...toAnnotation(arrow), ends: movedEnds };
   });
@@ -313,7 +336,7 @@ function isSameLabel(displayed: string, stored: unknown): boolean {
 /** Returns the Plimsoll data stored on an imported shape, with its name updated if it was renamed in the other tool. */
 function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): JsonRecord {
   const fields = asRecord(record);
-  if (isSameLabel(name, fields["name"] ?? fallbackName)) return fields;
+  if (isSameLabel(name, fields["name"] ?? fallbackName) || isSameLabel(name, fields["name"])) return fields;
   const rows = name
     .slice(0, limits.textFieldLength)
     .split("\n")

@@ -121,13 +121,18 @@ function isInPolygon(polygon: readonly Position[], { x, y }: Position): boolean 
   return crossed.length % 2 === 1;
 }
 
+/** Approximates a shape's paths with straight sides, from back to front. */
+export function outlinePolygons(shape: PathShape, box: Box): readonly (readonly Position[])[] {
+  return figuresOf(shape, box).map((figure) => toPolygon(figure, box));
+}
+
 /** Returns a test for whether a point is inside a shape. */
 export function insideTestOf(shape: Shape, box: Box): (point: Position) => boolean {
   if (shape === "rectangle" || shape === "ellipse" || shape === "diamond") {
     const norm = norms[shape];
     return ({ x, y }) => norm(Math.abs((x - box.x) / box.width - 0.5), Math.abs((y - box.y) / box.height - 0.5)) <= 0.5;
   }
-  const polygons = figuresOf(shape, box).map((figure) => toPolygon(figure, box));
+  const polygons = outlinePolygons(shape, box);
   return (point) => polygons.some((polygon) => isInPolygon(polygon, point));
 }
 

@@ -10,8 +10,10 @@ import { listCopiedProposals, withoutCopiedProposals } from "#src/core/design/pr
 import { indexById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
 import { sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { readFromSvg } from "#src/io/embedded-design.ts";
+import { formats } from "#src/io/formats/formats.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
@@ -110,6 +112,10 @@ test("an alternative that the author wrote is shared without the proposals", asy
 });
 
 test.each(["draw.io", "Excalidraw"])("an export to %s has no copied proposal", async (tool) => {
+  // Loading the writer and the icons on demand can take longer than the poll.
+  const format = formats.find(({ title }) => title === tool);
+  const input = { design: older, report: null, logos: await loadLogos(older) };
+  await Promise.all([format?.write(input), format?.describeLosses?.(input)]);
   await renderEditor(older, { children: <ShareDialog initialTab="tools" extraTabs={[]} /> });
   await click("radio", tool);
   await expect.poll(previewText).toContain("Use shards");

@@ -7,6 +7,7 @@ import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import {
   useAction,
@@ -21,7 +22,7 @@ import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { optionsOf } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { onResolved } from "#src/editor/widgets/schedule.ts";
-import { formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
+import { type ExportInput, type Format, formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
 import { toFencedBlock } from "#src/io/formats/mermaid/write.ts";
 import { describeExportError } from "../describe-export-error.ts";
 import { FileTab, TextExport } from "./file-tab.tsx";
@@ -40,6 +41,13 @@ const gitHubHandlers = (flowchart: string): Readonly<Record<string, ShareHandler
   "Copy for GitHub": copyHandler(toFencedBlock(flowchart), "a Mermaid block for a README, an issue, or a pull request"),
 });
 
+async function writeWithNote(format: Format, input: ExportInput): Promise<{ text: string | null; note: string }> {
+  const text = await format.write({ ...input, logos: await loadLogos(input.design) });
+  if (text === null) return { text, note: `This format requires ${format.needs}.` };
+  const losses = (await format.describeLosses?.(input)) ?? [];
+  return { text, note: [`Not exported: ${format.loses}`, ...losses].join(" ") };
+}
+
 function ToolsTab() {
   const open = useDesign();
   const stored = useSession((state) => state.stored);
@@ -55,11 +63,7 @@ function ToolsTab() {
   const [output, setOutput] = useState({ text: null as string | null, extension, note: "" });
   const format = formats.find((candidate) => candidate.extension === extension) ?? formats[0];
   useEffect(() => {
-    const written = format.write({ design, diagrams, report, table, omitsAutoSizes, isSketch }).then(
-      (text) => ({
-        text,
-        note: text === null ? `This format requires ${format.needs}.` : `Not exported: ${format.loses}`,
-      }),
+    const written = writeWithNote(format, { design, diagrams, report, table, omitsAutoSizes, isSketch }).catch(
       (error: unknown) => ({ text: null, note: describeExportError(error) }),
     );
     return onResolved(written, (result) => setOutput({ ...result, extension: format.extension }));

@@ -5,7 +5,7 @@ import type { Loss } from "../drawing/losses.ts";
 import { isTilted } from "../drawing/rotation.ts";
 import { type Font, isSameFont } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
-import { directionOf, isArrowhead, outlineOf, rotationOf } from "./style-table.ts";
+import { directionOf, isArrowhead, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
 
 interface ShownCell {
   readonly cell: Cell;
@@ -14,6 +14,9 @@ interface ShownCell {
   readonly isOnLine: boolean;
 }
 
+/** A wider line looks thinner at the thickest weight that a design has. In pixels. */
+const maxLineWidth = 5;
+
 const fontsOf = ({ labelLines }: Cell): readonly Font[] => labelLines.flatMap(({ fonts }) => fonts);
 
 /** Everything visible in draw.io that a design can't store, with the most noticeable first. */
@@ -21,7 +24,8 @@ export const losses: readonly Loss<ShownCell>[] = [
   {
     noun: "icon",
     outcome: "not in Plimsoll's icon sets",
-    applies: ({ shape }) => shape?.form === "icon" && (shape.iconId ?? shape.image ?? shape.artwork) === undefined && !isPerson(shape),
+    applies: ({ shape }) =>
+      shape?.form === "icon" && (shape.iconId ?? shape.image ?? shape.artwork) === undefined && !isPerson(shape),
   },
   {
     noun: "image",
@@ -39,9 +43,25 @@ export const losses: readonly Loss<ShownCell>[] = [
     applies: ({ cell, shape }) => shape !== undefined && isTurned(cell, shape),
   },
   {
+    noun: "rotated label",
+    outcome: "drawn level",
+    applies: ({ cell, shape }) => cell.label !== "" && shape?.appearance?.textAngle !== undefined,
+  },
+  {
     noun: "line",
     outcome: "drawn with plain ends",
     applies: ({ cell }) => cell.isEdge && ["startArrow", "endArrow"].some((end) => isSymbol(cell.style.get(end))),
+  },
+  {
+    noun: "line",
+    outcome: "drawn thinner, or without jumps at crossings",
+    applies: ({ cell: { isEdge, style } }) =>
+      isEdge && (Number(style.get("strokeWidth")) > maxLineWidth || (style.get("jumpStyle") ?? "none") !== "none"),
+  },
+  {
+    noun: "translucent shape",
+    outcome: "drawn opaque, in a paler color",
+    applies: ({ cell, shape }) => shape !== undefined && opacityOf(cell.style, "fill") % 1 > 0,
   },
   {
     noun: "label",

@@ -22,7 +22,7 @@ export interface PlacedLabel {
 
 const lineHeight = 1.2;
 /** draw.io adds these to the spacing of a label that's aligned at the top or the bottom. */
-const baseSpacing = { top: 5, middle: 0, bottom: 1 } as const;
+export const baseSpacing = { top: 5, middle: 0, bottom: 1 } as const;
 const maxMeasuredLines = 100;
 
 /** Returns the label with the line breaks and empty lines that draw.io shows. */

@@ -1,7 +1,7 @@
 import { asList } from "../../import/json-source.ts";
 import { toCoordinate } from "../drawing/drawing.ts";
 import type { Loss } from "../drawing/losses.ts";
-import { isTilted, quarterTurnsOf } from "../drawing/rotation.ts";
+import { isTilted, quarterTurnsOf, toTextAngle } from "../drawing/rotation.ts";
 import type { Element } from "./parse-elements.ts";
 import { isArrowhead, isHatched } from "./style-table.ts";
 
@@ -21,6 +21,16 @@ export const losses: readonly Loss<Element>[] = [
     noun: "rotated shape",
     outcome: "drawn upright",
     applies: (element) => isOutline(element) && isTilted(element.degrees),
+  },
+  {
+    noun: "rotated label",
+    outcome: "drawn level",
+    applies: (element) => element.text !== "" && toTextAngle((element.label ?? element).degrees) !== undefined,
+  },
+  {
+    noun: "translucent shape",
+    outcome: "drawn opaque, in a paler color",
+    applies: (element) => isOutline(element) && toCoordinate(element.fields["opacity"]) % 100 > 0,
   },
   {
     noun: "image",

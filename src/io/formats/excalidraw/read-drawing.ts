@@ -6,6 +6,7 @@ import { chosenStyle } from "../drawing/drawn-style.ts";
 import { describeLosses } from "../drawing/losses.ts";
 import { onLightCanvas, withTranslucentBehind } from "../drawing/on-light-canvas.ts";
 import { sideAt, turnPoint } from "../drawing/rotation.ts";
+import { isPiece } from "../exported-piece.ts";
 import { findIcons, readIcon } from "./library-icons.ts";
 import { losses } from "./losses.ts";
 import { customDataOf, type Element, type Scene } from "./parse-elements.ts";
@@ -13,9 +14,11 @@ import { readShape, readStroke } from "./read-shape.ts";
 import { fillOpacityOf, isArrowhead, readStyle, toolDefaults } from "./style-table.ts";
 
 /** Converts a scene to the shapes and lines that Excalidraw displays. A library icon becomes one shape. */
-export function readDrawing({ elements, background }: Scene): Drawing {
+export function readDrawing({ elements: all, background }: Scene): Drawing {
+  const elements = all.filter((element) => !isPiece(recordIn(element)));
+  const captions = findCaptions(all);
   const byKey = keyBy(elements, (element) => element.key);
-  const labels = findLabels(byKey);
+  const labels = new Map([...captions, ...findLabels(byKey)]);
   const wholeKeys = new Map<string | undefined, string>([...labels].map(([container, { key }]) => [key, container]));
   const labeled = elements
     .filter(({ key }) => !wholeKeys.has(key))
@@ -50,6 +53,25 @@ export function readDrawing({ elements, background }: Scene): Drawing {
   );
   const stacked = withTranslucentBehind(shapes, new Set(translucent.map(({ key }) => key)));
   return onLightCanvas({ shapes: stacked, lines, strokes, warnings }, background);
+}
+
+const recordIn = (element: Element): unknown => customDataOf(element)["plimsoll"];
+
+/** Returns the texts that an export grouped with a shape, as one label for the shape's key. */
+function findCaptions(elements: readonly Element[]): ReadonlyMap<string, Element> {
+  const wholes = elements.filter((element) => recordIn(element) !== undefined && !isPiece(recordIn(element)));
+  const byGroup = keyBy(wholes, ({ groups }) => groups[0]);
+  const captions = new Map<string, Element>();
+  for (const element of elements) {
+    const { labelOf } = asRecord(recordIn(element));
+    if (typeof labelOf !== "string") continue;
+    // A copy has a new group, but the original's key.
+    const [group] = element.groups;
+    const key = (group && byGroup.get(group)?.key) || labelOf;
+    const first = captions.get(key);
+    captions.set(key, first ? { ...first, text: `${first.text}\n${element.text}` } : element);
+  }
+  return captions;
 }
 
 /** Returns each bound text by the key of its shape or arrow. Either of the two can store the binding. */

@@ -106,8 +106,8 @@ function cornerRadiusOf({ type, box, fields }: Element): number {
 }
 
 function formOfRecord(type: string, record: unknown): Shape["form"] | undefined {
-  if (!forms.has(type)) return undefined;
   const fields = asRecord(record);
+  if (!forms.has(type) && fields["type"] !== "freehand") return undefined;
   return "type" in fields ? "note" : kindDirectory.isContainer(asString(fields["kind"])) ? "frame" : "box";
 }
 

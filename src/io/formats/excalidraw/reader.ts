@@ -16,7 +16,9 @@ export const reader: FormatReader = {
     const rest = elements.map((element) => customDataOf(element)["plimsollFile"]).find((file) => file !== undefined);
     const drawing = { ...readDrawing(scene), rest };
     if (!isExport(drawing)) return null;
-    const hasArtwork = elements.some(({ type }) => ["image", "freedraw", "line"].includes(type));
+    const hasArtwork = elements.some(
+      (element) => ["image", "freedraw", "line"].includes(element.type) && !("plimsoll" in customDataOf(element)),
+    );
     const warnings = [
       ...(hasArtwork
         ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."]

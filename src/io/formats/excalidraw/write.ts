@@ -1,36 +1,23 @@
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, type BoxesById, containsBox, pointBox, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { parseNote } from "#src/core/design/text/markdown.ts";
+import { outlinePolygons } from "#src/core/design/geometry/shape-outline.ts";
+import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { maxOf } from "#src/core/util/collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { JsonRecord } from "../../import/json-source.ts";
-import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
-import {
-  anchorOf,
-  buildExportCanvas,
-  type ExportArrow,
-  type ExportShape,
-  fillOf,
-  inkOf,
-  sidesOf,
-} from "../export-canvas.ts";
+import { recordOf } from "../apply-style-edits.ts";
+import { toNative } from "../drawing/drawn-style.ts";
+import { anchorOf, buildExportCanvas, type ExportArrow, sidesOf } from "../export-canvas.ts";
+import { type ExportShape, fillOf } from "../export-shapes.ts";
+import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
-import { toNoteText } from "../note-text.ts";
+import { buildExactTexts, buildTexts, element, toPaint } from "./build-texts.ts";
 import { readStyle, styleTable } from "./style-table.ts";
 
-const lineHeight = 1.25;
-/** Excalidraw's handwriting font is wider than the font used to measure text. */
-const fontWidthFactor = 1.1;
-/** Excalidraw's padding around text in a shape. */
-const padding = 5;
-/** Excalidraw's code font. The width is in ems. */
-const monospace = { family: 8, charWidth: 0.6 } as const;
-
 /**
- * Writes an Excalidraw scene. Labels and connections are bound to their shapes, so they follow when a shape moves.
- * Frames can't be nested or styled, so only plain outermost zones become frames, and the others become outlines.
+ * Writes an Excalidraw scene. Labels and connections are bound to their shapes or grouped with them, so they follow
+ * when a shape moves. Frames can't be nested or styled, so only plain outermost zones become frames.
  */
 export function writeExcalidraw(input: ExportInput): string {
   const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
@@ -39,20 +26,22 @@ export function writeExcalidraw(input: ExportInput): string {
     for (const end of new Set([source, target])) bound.get(end)?.push({ id: key, type: "arrow" });
   // Excalidraw has no file-level custom data, so the rest of the design file is stored on the first client's shape.
   // Deleting that shape loses the data, but the design then has no traffic anyway.
-  const fileDataShape = shapes.find(({ form }) => form === "person") ?? shapes[0];
+  const fileDataShape = shapes.find(({ isClient }) => isClient) ?? shapes[0];
   const fileDataOf = (shape: ExportShape): object => (shape === fileDataShape ? { plimsollFile: rest } : {});
   const frames = new Map(shapes.filter(isFrame).map((frame): [ExportShape, object[]] => [frame, []]));
   const unframed: object[] = [];
   // A frame clips its elements, so it gets only those that are entirely inside it.
-  const add = (box: Box, added: readonly object[]): void => {
+  const add = (added: readonly Box[], box: Box): void => {
     const [frame, members = unframed] = [...frames].find(([{ box: outer }]) => containsBox(outer, box)) ?? [];
     members.push(...added.map((each) => ({ ...each, frameId: frame?.key ?? null })));
   };
-  for (const shape of shapes.filter((each) => !isFrame(each)))
-    add(shape.box, buildShapeElements(shape, bound.get(shape.key) ?? [], fileDataOf(shape)));
+  for (const shape of shapes.filter((each) => !isFrame(each))) {
+    const box = boundingBoxOf([shape.box, shape.badge?.box ?? shape.box, shape.text?.area ?? shape.box]);
+    add(buildShapeElements(shape, bound.get(shape.key) ?? [], fileDataOf(shape)), box);
+  }
   for (const arrow of arrows) {
     const bounds = boundingBoxOf(arrow.points.map(pointBox));
-    add(bounds, buildArrowElements(arrow, bounds, boxes));
+    add(buildArrowElements(arrow, bounds, boxes), bounds);
   }
   const elements = [
     // Excalidraw expects a frame right after its elements.
@@ -67,33 +56,86 @@ export function writeExcalidraw(input: ExportInput): string {
     ]),
     ...unframed,
   ];
-  return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState: { viewBackgroundColor: "#ffffff" }, files: {} }, null, 2)}\n`;
+  const urls = shapes.flatMap(({ url, badge }) => url ?? badge?.url ?? []);
+  const files = Object.fromEntries(urls.map(toFile).map((file) => [file.id, file]));
+  const appState = { viewBackgroundColor: "#ffffff" };
+  return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState, files }, null, 2)}\n`;
 }
 
-const isFrame = ({ form, parent, style }: ExportShape): boolean =>
-  form === "zone" && (parent ?? style.color ?? style.dash) === undefined;
+const isFrame = ({ form, parent, style, badge }: ExportShape): boolean =>
+  form === "zone" &&
+  (parent ?? badge ?? style.color ?? style.dash ?? style.shape ?? style.strokeColor ?? style.link) === undefined;
 
-function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileData: object): readonly object[] {
-  const { key, form, box, style, record } = shape;
-  const [text] = buildTextElements(shape, box, form);
-  const outline = {
+function toFile(dataURL: string) {
+  return { id: checksum(dataURL), mimeType: dataURL.slice("data:".length, dataURL.indexOf(";")), dataURL, created: 0 };
+}
+
+function imageElement(id: string, box: Box, url: string) {
+  const fields = { fileId: checksum(url), status: "saved", scale: [1, 1], strokeColor: "transparent" };
+  return { ...element(id, "image", box, {}), ...fields };
+}
+
+function pathOf(points: readonly Position[]) {
+  const [start = zeroPoint] = points;
+  const { width, height } = boundingBoxOf(points.map(pointBox));
+  return { x: start.x, y: start.y, width, height, points: points.map(({ x, y }) => [x - start.x, y - start.y]) };
+}
+
+/** Returns the element that has a shape's record, and then those that draw what it can't. */
+function buildBody(shape: ExportShape) {
+  const { key, form, box, style, url, points } = shape;
+  if (url !== undefined) return { body: imageElement(key, box, url), polygons: [] };
+  const isRound = style.cornerRadius === undefined ? form !== "note" && form !== "zone" : style.cornerRadius > 0;
+  const painted = {
     ...element(key, form === "person" ? "ellipse" : "rectangle", box, style),
-    backgroundColor: fillOf(shape) ?? "transparent",
+    backgroundColor: toPaint(fillOf(shape)),
     strokeStyle: form === "external" || form === "zone" ? "dashed" : "solid",
-    roundness: form === "note" || form === "zone" ? null : { type: 3 },
+    roundness: isRound ? { type: 3, ...definedFields({ value: style.cornerRadius }) } : null,
     ...toNative(styleTable, style),
+    ...definedFields({ strokeWidth: style.strokeWidth }),
   };
-  const isBare = form === "text" && text !== undefined;
-  const main = isBare
-    ? { ...text, ...box, width: Math.max(box.width, text.width), id: key, containerId: null, autoResize: false }
-    : outline;
-  const labels = isBare || text === undefined ? [] : [text];
-  const exportedStyle = { ...readStyle(main, text), size: { width: main.width, height: main.height } };
-  const boundElements = [...labels.map(({ id, type }) => ({ id, type })), ...arrows];
-  return [{ ...main, boundElements, customData: { plimsoll: { ...record, exportedStyle }, ...fileData } }, ...labels];
+  const lineAlong = (path: readonly Position[]) => ({ ...painted, type: "line", roundness: null, ...pathOf(path) });
+  if (points !== undefined) return { body: lineAlong(points), polygons: [] };
+  const { shape: outline = "rectangle" } = style;
+  if (outline === "rectangle" || outline === "ellipse" || outline === "diamond") return { body: painted, polygons: [] };
+  // Arrows and text can't be bound to a line, so an invisible rectangle stands for the shape.
+  const polygons = outlinePolygons(outline, box).map((polygon) => lineAlong([...polygon, ...polygon.slice(0, 1)]));
+  return { body: { ...painted, strokeColor: "transparent", backgroundColor: "transparent" }, polygons };
 }
 
-function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): readonly object[] {
+/** Excalidraw puts bound text at its own position, and grows a shape around it. */
+function canBindText({ form, text, style, box, badge }: ExportShape): boolean {
+  if (text === undefined) return !(form === "zone" && badge !== undefined);
+  return form !== "image" && style.textOffset === undefined && containsBox(box, text.area);
+}
+
+function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileData: object): readonly Box[] {
+  const { key, form, box, style, badge } = shape;
+  const texts = shape.text ? buildExactTexts(shape) : buildTexts(shape, box, form);
+  const [text] = texts;
+  const { body, polygons } = buildBody(shape);
+  const isBare = form === "text" && text !== undefined && texts.length === 1 && body.backgroundColor === "transparent";
+  const bareBox = shape.text || !text ? {} : { ...box, width: Math.max(box.width, text.width) };
+  const main = isBare ? { ...text, ...bareBox, id: key, containerId: null, autoResize: false } : body;
+  const isBound = !isBare && texts.length === 1 && canBindText(shape);
+  const captionData = { plimsoll: { ...pieceRecord, labelOf: key } };
+  const toCaption = (each: Box) => ({ ...each, containerId: null, autoResize: false, customData: captionData });
+  const labels = isBare ? [] : isBound ? texts : texts.map(toCaption);
+  const toPiece = (piece: Box, id: string) => ({ ...piece, id, customData: { plimsoll: pieceRecord } });
+  const link = parseWebLink(style.link);
+  const plimsoll = recordOf(shape, shape.points ? box : main, { ...readStyle(main, text), ...definedFields({ link }) });
+  const boundElements = [...(isBound ? texts : []).map(({ id, type }) => ({ id, type })), ...arrows];
+  const elements = [
+    ...polygons.map((polygon, index) => toPiece(polygon, `${key}-outline${index}`)),
+    { ...main, ...definedFields({ link }), boundElements, customData: { plimsoll, ...fileData } },
+    ...labels,
+    ...(badge ? [toPiece(imageElement(`${key}-icon`, badge.box, badge.url), `${key}-icon`)] : []),
+  ];
+  const isGrouped = elements.length > (isBound ? 2 : 1);
+  return isGrouped ? elements.map((each) => ({ ...each, groupIds: [`${key}-group`] })) : elements;
+}
+
+function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): readonly Box[] {
   const { key, style, record, source, target, strokeStyle, points } = arrow;
   const [start = zeroPoint] = points;
   // Excalidraw unbinds an elbow arrow that has no `fixedPoint`.
@@ -101,10 +143,10 @@ function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): 
     const box = boxes.get(elementId);
     return box === undefined ? null : { elementId, focus: 0, gap: 1, fixedPoint: anchorOf(point, box) };
   };
-  const texts = buildTextElements(arrow, bounds, "arrow");
+  const texts = buildTexts(arrow, bounds, "arrow");
   const arrowElement = {
-    ...element(key, "arrow", { ...bounds, ...start }, style),
-    points: points.map(({ x, y }) => [x - start.x, y - start.y]),
+    ...element(key, "arrow", bounds, style),
+    ...pathOf(points),
     elbowed: false,
     fixedSegments: null,
     strokeWidth: strokeStyle === "double" ? 2 : 1,
@@ -115,79 +157,6 @@ function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): 
     boundElements: texts.map(({ id, type }) => ({ id, type })),
   };
   const plimsoll = { ...record, exportedStyle: { ...readStyle(arrowElement, texts[0]), ...sidesOf(arrow, boxes) } };
-  return [{ ...arrowElement, customData: { plimsoll } }, ...texts];
-}
-
-function element(id: string, type: string, box: Box, style: DrawnStyle) {
-  return {
-    id,
-    type,
-    ...box,
-    angle: 0,
-    strokeColor: inkOf(style),
-    backgroundColor: "transparent",
-    fillStyle: "solid",
-    strokeWidth: 1,
-    strokeStyle: "solid",
-    roughness: 1,
-    opacity: 100,
-    roundness: null,
-    groupIds: [],
-    seed: Number.parseInt(checksum(id).slice(-7), 16),
-    version: 1,
-    isDeleted: false,
-  };
-}
-
-/** Returns no elements for empty text. Wraps lines, because Excalidraw only wraps text when the user edits it. */
-function buildTextElements(
-  { key, label, style }: ExportShape | ExportArrow,
-  box: Box,
-  form: ExportShape["form"] | "arrow",
-) {
-  if (label === "") return [];
-  const blocks = form === "note" || form === "text" ? parseNote(label) : null;
-  const originalText = blocks === null ? label : toNoteText(blocks);
-  const hasTable = blocks?.some(({ type }) => type === "table") === true;
-  const { fontSize: size = blocks !== null || form === "arrow" ? 12 : 14, textAlign = "center" } = toNative(
-    styleTable,
-    style,
-  );
-  const fontSize = Number(size);
-  const widthOf = (line: string) =>
-    hasTable ? line.length * fontSize * monospace.charWidth : textWidth(line, fontSize) * fontWidthFactor;
-  const maxWidths: Partial<Record<typeof form, number>> = {
-    arrow: 11 * fontSize,
-    person: box.width * Math.SQRT1_2 - 2 * padding,
-    text: box.width * (hasTable ? 2 : fontWidthFactor),
-  };
-  const maxWidth = maxWidths[form] ?? box.width - 2 * padding;
-  const lines = originalText.split("\n").flatMap((paragraph) => {
-    const wrapped: string[] = [];
-    // A count stays on the line of its noun.
-    for (const word of paragraph.split(/(?<![\d%]) | (?![a-z])/)) {
-      const fits = wrapped.length > 0 && widthOf(`${wrapped.at(-1)} ${word}`) <= maxWidth;
-      wrapped.push(fits ? `${wrapped.pop()} ${word}` : word);
-    }
-    return wrapped;
-  });
-  const [width, height] = [Math.ceil(maxOf(lines, widthOf)), lines.length * fontSize * lineHeight];
-  const isAtTop = blocks !== null || form === "zone" || form === "frame";
-  const left = { left: padding, center: (box.width - width) / 2, right: box.width - width - padding }[
-    style.align ?? "center"
-  ];
-  const top = isAtTop ? padding : (box.height - height) / 2;
-  return [
-    {
-      ...element(`${key}-text`, "text", { x: box.x + left, y: box.y + top, width, height }, style),
-      text: lines.join("\n"),
-      originalText,
-      containerId: key,
-      fontSize,
-      fontFamily: hasTable ? monospace.family : 5,
-      lineHeight,
-      textAlign,
-      verticalAlign: isAtTop ? "top" : "middle",
-    },
-  ];
+  const withRecord = { ...arrowElement, customData: { plimsoll } };
+  return [withRecord, ...texts];
 }
