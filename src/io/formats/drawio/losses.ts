@@ -54,9 +54,13 @@ export const losses: readonly Loss<ShownCell>[] = [
   },
   {
     noun: "line",
-    outcome: "drawn thinner, or without jumps at crossings",
-    applies: ({ cell: { isEdge, style } }) =>
-      isEdge && (Number(style.get("strokeWidth")) > maxLineWidth || (style.get("jumpStyle") ?? "none") !== "none"),
+    outcome: "drawn thinner",
+    applies: ({ cell }) => cell.isEdge && Number(cell.style.get("strokeWidth")) > maxLineWidth,
+  },
+  {
+    noun: "line",
+    outcome: "drawn without jumps at crossings",
+    applies: ({ cell }) => cell.isEdge && (cell.style.get("jumpStyle") ?? "none") !== "none",
   },
   {
     noun: "translucent shape",
