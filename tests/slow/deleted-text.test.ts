@@ -86,6 +86,9 @@ const deletableIds: Readonly<Record<TableName, readonly string[]>> = {
 
 /** Uses only letters, because the text syntax reads digits as amounts. */
 function wordFor(path: string): string {
+  // A drawn name applies only while it stands for the item's name.
+  const name = [...pathsByWord].find(([, known]) => known === path.replace(".drawnName.name", ".name"));
+  if (name !== undefined && path.endsWith(".drawnName.name")) return name[0];
   const letters = String(pathsByWord.size).replace(/\d/g, (digit) => "bcdfghjklm".charAt(Number(digit)));
   const word = `zqxv${letters}vw`;
   pathsByWord.set(word, path);
