@@ -20,7 +20,7 @@ import type { Line, LineText, Shape } from "./drawing.ts";
 import { textPadding } from "./text-offset.ts";
 import { traceCourse } from "./trace-course.ts";
 
-export function lineLookOf({ appearance = {} }: Line): DrawnLine["look"] {
+export function lineStyleOf({ appearance = {} }: Line): DrawnLine["style"] {
   const { color, weight, dash = "solid", heads, fontSize, textColor, strokeColor } = appearance;
   return definedFields({
     color,
@@ -81,7 +81,7 @@ export function drawLine(line: Line, shapes: ReadonlyMap<string | undefined, Sha
   const box = boundingBoxOf(course.map(pointBox));
   const labelOffset = own && labelOffsetOf(own, course);
   return [
-    { type: "arrow", key, text, box, look: lineLookOf(line), labelOffset, ...geometry },
+    { type: "arrow", key, text, box, style: lineStyleOf(line), labelOffset, ...geometry },
     ...others.map((other, index) => drawOtherText(other, `${key}:${index}`, course)),
   ];
 }

@@ -25,7 +25,7 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
   let zIndex = 0;
   const inFront = <Item extends DrawnAppearance | DrawnStroke>(item: Item): Item => {
     zIndex += 1;
-    return { ...item, look: { ...item.look, zIndex } };
+    return { ...item, style: { ...item.style, zIndex } };
   };
   for (const shape of drawing.shapes) {
     const visual = visualsByShape.get(shape);
@@ -51,7 +51,7 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
 function withSpaceForCaption(appearance: DrawnAppearance, { box, shape }: Visual): DrawnAppearance {
   const overhang = bottomOf(box) - bottomOf(shape.box);
   if (appearance.text !== "" || overhang <= 0) return appearance;
-  return { ...appearance, captionLook: { textOffset: { x: 0, y: overhang } } };
+  return { ...appearance, captionStyle: { textOffset: { x: 0, y: overhang } } };
 }
 
 function groupOf({ parent }: Visual, items: ReadonlySet<Visual>): Visual | undefined {

@@ -12,7 +12,7 @@ import { outsidePlacements } from "#src/core/design/geometry/exact-text.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
-import type { BoxLook, DrawnAppearance, DrawnStroke } from "../../import/original/drawn-items.ts";
+import type { DrawnAppearance, DrawnBoxStyle, DrawnStroke } from "../../import/original/drawn-items.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
 import type { Shape, Stroke } from "./drawing.ts";
 import { textOffsetTo, textPadding } from "./text-offset.ts";
@@ -23,7 +23,7 @@ interface DrawnShape {
   readonly extras: readonly (DrawnAppearance | DrawnStroke)[];
 }
 
-const unpainted: BoxLook = { fillColor: "none", strokeColor: "none" };
+const unpainted: DrawnBoxStyle = { fillColor: "none", strokeColor: "none" };
 
 /**
  * Returns how a shape looks, whatever it means.
@@ -31,13 +31,13 @@ const unpainted: BoxLook = { fillColor: "none", strokeColor: "none" };
  */
 export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   const whole = appearanceOf(shape);
-  const { key, text, look } = whole;
+  const { key, text, style } = whole;
   const strokes = strokesOf(shape).map(drawStroke);
   const parts = (shape.parts ?? []).flatMap((part) => drawShape(part).appearance);
   const onlyText: DrawnAppearance = {
     ...whole,
     type: "text",
-    look: { ...look, ...unpainted },
+    style: { ...style, ...unpainted },
     isIcon: false,
     iconId: undefined,
     image: undefined,
@@ -54,7 +54,7 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
 
 /** A text with its shape's whole box would take the clicks on that shape, and on its members. */
 function trimText(text: DrawnAppearance, letters: Box | undefined): DrawnAppearance {
-  return letters ? { ...text, box: expandBox(letters, textPadding), look: omit(text.look, "textOffset") } : text;
+  return letters ? { ...text, box: expandBox(letters, textPadding), style: omit(text.style, "textOffset") } : text;
 }
 
 function appearanceOf(shape: Shape): DrawnAppearance {
@@ -62,7 +62,7 @@ function appearanceOf(shape: Shape): DrawnAppearance {
   const isStencil = form === "icon" && image === undefined && shape.artwork === undefined;
   const iconId = shape.iconId ?? (isStencil ? (findIconId(label) ?? undefined) : undefined);
   const isCylinder = isStencil && iconId === undefined && shape.icon === "database";
-  const look = { ...(shape.isUnfilled && { fillColor: "none" }), ...lookOf(shape), fontSize };
+  const style = { ...(shape.isUnfilled && { fillColor: "none" }), ...boxStyleOf(shape), fontSize };
   const isWritten = form === "text" || form === "note";
   // A stencil without artwork shows its text inside a plain outline, if that's where it is.
   const canBeIcon = !isCylinder && ((iconId ?? image ?? labelSide) !== undefined || text === "");
@@ -71,21 +71,21 @@ function appearanceOf(shape: Shape): DrawnAppearance {
     type: isWritten ? form : image === undefined ? "shape" : "image",
     box,
     text,
-    look: {
+    style: {
       ...(form === "text" && unpainted),
       ...(isWritten ? { align: "left", verticalAlign: "top" } : { align: "center", verticalAlign: "middle" }),
-      ...look,
+      ...style,
     },
     outline: isCylinder ? "cylinder" : (shape.appearance?.shape ?? "rectangle"),
     isIcon: form === "icon" && shape.artwork === undefined && canBeIcon,
-    ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide, captionLook: captionLookOf(shape) }),
+    ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide, captionStyle: captionStyleOf(shape) }),
   };
 }
 
 /** A caption that's closer than this to its usual position takes that position, in pixels. */
 const minCaptionOffset = 6;
 
-function captionLookOf({ box, labelBox, labelSide, labelFill, appearance }: Shape): DrawnAppearance["captionLook"] {
+function captionStyleOf({ box, labelBox, labelSide, labelFill, appearance }: Shape): DrawnAppearance["captionStyle"] {
   if (labelBox === undefined || labelSide === undefined) return undefined;
   const { x, y, ...usual } = outsidePlacements[labelSide];
   const ownAlign = x === 0 && appearance?.align !== "center" ? appearance?.align : undefined;
@@ -95,16 +95,16 @@ function captionLookOf({ box, labelBox, labelSide, labelFill, appearance }: Shap
   return definedFields({ align: ownAlign, textOffset, fillColor: labelFill });
 }
 
-function lookOf({ appearance }: Pick<Shape, "appearance">): BoxLook {
-  const isLookKey = (key: string): boolean => key === "color" || (key in boxStyleFields && key !== "textSize");
-  return definedFields(filterKeys({ ...appearance }, isLookKey));
+function boxStyleOf({ appearance }: Pick<Shape, "appearance">): DrawnBoxStyle {
+  const isStyleKey = (key: string): boolean => key === "color" || (key in boxStyleFields && key !== "textSize");
+  return definedFields(filterKeys({ ...appearance }, isStyleKey));
 }
 
 export function drawStroke(stroke: Stroke): DrawnStroke {
   const { key, points, color, width } = stroke;
-  const { fillColor, strokeColor } = lookOf(stroke);
+  const { fillColor, strokeColor } = boxStyleOf(stroke);
   const box = boundingBoxOf(points.map(pointBox));
-  return { type: "freehand", key, box, points, width, look: definedFields({ color, fillColor, strokeColor }) };
+  return { type: "freehand", key, box, points, width, style: definedFields({ color, fillColor, strokeColor }) };
 }
 
 /** The diameter of the dot that joins lines, in pixels. */

@@ -15,7 +15,7 @@ import { resolveKind } from "../../import/resolve-kind.ts";
 import { namesAddress } from "../../import/weigh-clues.ts";
 import type { Wire } from "./attach-ends.ts";
 import { adjoiningGap } from "./attach-pieces.ts";
-import { lineLookOf } from "./draw-line.ts";
+import { lineStyleOf } from "./draw-line.ts";
 import { drawPage } from "./draw-page.ts";
 import type { Drawing } from "./drawing.ts";
 import { distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
@@ -103,7 +103,7 @@ function toConnections(links: readonly Link[], file: string): ImportedConnection
     usedWires.add(wire);
     const label = labelOf(link);
     const step = isMarker(label) ? parseStep(label.replace(/^\(|[.)]$/g, "")) : undefined;
-    const { color, dash, weight, heads } = lineLookOf(wire.line);
+    const { color, dash, weight, heads } = lineStyleOf(wire.line);
     const style = definedFields({ color, dash, weight, heads });
     const isDashed = wire.line.isDashed && hasSolidLines;
     // Several steps along one connection aren't several calls.

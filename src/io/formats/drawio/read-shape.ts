@@ -10,8 +10,8 @@ import { textPadding } from "../drawing/text-offset.ts";
 import { findIconWords, findStencilIcon } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { displayedText, isVertical, placeLabel, titleSizeOf } from "./place-label.ts";
-import { stickFigure } from "./stick-figure.ts";
 import { fontOf, readStyle, rotationOf } from "./style-table.ts";
+import { traceActor } from "./trace-actor.ts";
 
 function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form"] {
   if ("type" in asRecord(record)) return "note";
@@ -50,7 +50,7 @@ export function readShape(cell: Cell, stored: Box): Shape {
   const isTrimmed = form === "text" && record === undefined;
   const { textOffset: _, ...unmovedStyle } = textStyle;
   const textBox = expandBox(letters, textPadding);
-  const isStickFigure = cell.shape === "umlActor" && form === "icon";
+  const isActor = cell.shape === "umlActor" && form === "icon";
   const link = parseLink(cell.link);
   const appearance: DrawnStyle = {
     ...readStyle(style),
@@ -75,8 +75,8 @@ export function readShape(cell: Cell, stored: Box): Shape {
     link,
     style: styleOf(cell, { size: { width: box.width, height: box.height }, ...definedFields({ link }) }),
     icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
-    iconId: isStickFigure ? undefined : findStencilIcon(style),
-    artwork: isStickFigure ? stickFigure(key, box, appearance) : undefined,
+    iconId: isActor ? undefined : findStencilIcon(style),
+    artwork: isActor ? traceActor(key, box, appearance) : undefined,
     appearance,
     isInvisible: form === "box" && label === "" && (cell.shape === "edgeLabel" || isUnpainted(style)),
     isUnfilled: style.get("fillColor") === "none",

@@ -6,7 +6,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { columnGap } from "#src/core/design/node-sizes.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import type { BoxLook, Decoration } from "./drawn-items.ts";
+import type { Decoration, DrawnBoxStyle } from "./drawn-items.ts";
 
 /** Rounds to a fraction that adds and subtracts without error. */
 const round = (length: number): number => Math.round(4 * length) / 4;
@@ -21,9 +21,9 @@ export class CanvasTransform {
   readonly #from: Position;
   readonly #to: Position;
 
-  /** Gives the drawing's usual font the medium size, and puts the drawing to the right of what the design has. */
+  /** Gives the most common font the medium size, and puts the items to the right of what the design has. */
   constructor(items: readonly Decoration[], current: Design) {
-    const fontSizes = items.flatMap((item) => ("outline" in item && item.text !== "" ? item.look.fontSize : []));
+    const fontSizes = items.flatMap((item) => ("outline" in item && item.text !== "" ? item.style.fontSize : []));
     const usualSize = fontSizes.sort((a, b) => a - b)[fontSizes.length >> 1] ?? textSizes.medium;
     const isEmpty = current.nodes.size + current.annotations.size === 0;
     const { bounds } = sceneOf(current, kindDirectory.isContainer);
@@ -49,16 +49,16 @@ export class CanvasTransform {
     return { x, y, width: Math.max(1, width), height: Math.max(1, height) };
   }
 
-  look<Look extends BoxLook>(look: Look): Look {
+  style<Drawn extends DrawnBoxStyle>(style: Drawn): Drawn {
     const scaled = (length: number | undefined, min = 0): number | undefined =>
       length === undefined ? undefined : clamp(this.length(length), min, maxLength);
     const lengths = definedFields({
-      fontSize: scaled(look.fontSize, minFontSize),
-      descriptionSize: scaled(look.descriptionSize, minFontSize),
-      strokeWidth: scaled(look.strokeWidth),
-      cornerRadius: scaled(look.cornerRadius),
-      textOffset: this.offset(look.textOffset),
+      fontSize: scaled(style.fontSize, minFontSize),
+      descriptionSize: scaled(style.descriptionSize, minFontSize),
+      strokeWidth: scaled(style.strokeWidth),
+      cornerRadius: scaled(style.cornerRadius),
+      textOffset: this.offset(style.textOffset),
     });
-    return { ...look, ...lengths };
+    return { ...style, ...lengths };
   }
 }

@@ -12,7 +12,7 @@ interface DrawnItem {
   readonly box: Box;
 }
 
-export type BoxLook = ExactBoxStyle & Style<"color" | "align" | "dash">;
+export type DrawnBoxStyle = ExactBoxStyle & Style<"color" | "align" | "dash">;
 
 /** How a shape, text, icon, or image looks in a drawing, whether or not it's a component. */
 export interface DrawnAppearance extends DrawnItem {
@@ -20,14 +20,14 @@ export interface DrawnAppearance extends DrawnItem {
   readonly type: "shape" | "text" | "note" | "image";
   /** The shape's own label, as it was written. */
   readonly text: string;
-  readonly look: BoxLook & { readonly fontSize: number };
+  readonly style: DrawnBoxStyle & { readonly fontSize: number };
   readonly outline: Shape;
   /** True for an icon without a box around it. If the design has no artwork for it, it shows `outline`. */
   readonly isIcon: boolean;
   /** The side of an icon that has its text. */
   readonly textSide?: Side | undefined;
   /** How the text differs from a plain one that's centered on `textSide`. */
-  readonly captionLook?: Pick<BoxLook, "align" | "textOffset" | "fillColor"> | undefined;
+  readonly captionStyle?: Pick<DrawnBoxStyle, "align" | "textOffset" | "fillColor"> | undefined;
   readonly iconId?: string | undefined;
   /** An embedded image file, in base64. */
   readonly image?: string | undefined;
@@ -48,7 +48,7 @@ export interface DrawnStroke extends DrawnItem {
   readonly type: "freehand";
   readonly points: readonly Position[];
   readonly width?: number | undefined;
-  readonly look: BoxLook;
+  readonly style: DrawnBoxStyle;
 }
 
 /** A line becomes a connection if the design gets one with its key as `lineKey`, and otherwise an arrow. */
@@ -56,7 +56,7 @@ export interface DrawnLine extends DrawnItem {
   readonly type: "arrow";
   /** The line's own label, as it was written. */
   readonly text: string;
-  readonly look: ExactStyle & Style<"color" | "dash" | "weight" | "heads">;
+  readonly style: ExactStyle & Style<"color" | "dash" | "weight" | "heads">;
   readonly path: DrawnPath;
   /** The line as the tool displays it, with every corner. */
   readonly course: readonly Position[];

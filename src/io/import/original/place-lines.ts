@@ -41,7 +41,7 @@ export function alongLine(plain: DesignEdge, line: DrawnLine, design: Design, pl
   const text = plain.steps === undefined ? toLongText(line.text) : "";
   const edge: DesignEdge = {
     ...plain,
-    ...canvas.look(line.look),
+    ...canvas.style(line.style),
     ...pins,
     ...definedFields({ groupEnds, labelAt: path.labelAt }),
     ...(name !== undefined && name !== text && { drawnName: { name, text } }),
@@ -58,7 +58,7 @@ export function alongLine(plain: DesignEdge, line: DrawnLine, design: Design, pl
 /** The free ends are relative to the corner of the line's box. */
 export function toArrowAnnotation(line: DrawnLine, { canvas, ids, boxes }: Placed): Unplaced {
   const { path, text } = line;
-  const { color: colour, ...look } = canvas.look(line.look);
+  const { color: colour, ...style } = canvas.style(line.style);
   const corner = canvas.point(line.box);
   const course = line.course.map((point) => canvas.point(point));
   const isLoop = path.ends[0] === path.ends[1];
@@ -73,7 +73,7 @@ export function toArrowAnnotation(line: DrawnLine, { canvas, ids, boxes }: Place
   return {
     type: "arrow",
     ...(text !== "" && { text: toLongText(text) }),
-    ...look,
+    ...style,
     ...definedFields({ colour }),
     ...directStyleOf({ ...path, points: path.points.map((point) => canvas.point(point)) }),
     ends: [tail.end, head.end],

@@ -7,7 +7,7 @@ import { isShape } from "#src/core/design/style/shapes.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { CanvasTransform } from "./canvas-transform.ts";
-import type { BoxLook, DrawnAppearance, DrawnStroke } from "./drawn-items.ts";
+import type { DrawnAppearance, DrawnBoxStyle, DrawnStroke } from "./drawn-items.ts";
 
 /** An annotation that has no ID or position yet. */
 export type Unplaced = Omit<Annotation, "id">;
@@ -22,7 +22,7 @@ export function withAppearance(
   canvas: CanvasTransform,
 ): DesignNode {
   const { text, outline, iconId, link, textSide = "bottom" } = appearance;
-  const { color, ...look } = canvas.look(appearance.look);
+  const { color, ...style } = canvas.style(appearance.style);
   const { name = "", description } = node;
   const descriptionLength = description === undefined ? 0 : description.length + 1;
   const nameText = toLongText(text).slice(0, -descriptionLength || undefined);
@@ -32,18 +32,18 @@ export function withAppearance(
     ...(text === "" && { nameSide: "none" }),
     ...(text !== "" && nameText !== name && { drawnName: { name, text: nameText } }),
   };
-  if (node.cardStyle === "icon") return { nameSide: textSide, ...drawn, ...iconLookOf(appearance, canvas) };
-  const outlined = { ...drawn, ...look, ...definedFields({ highlight: color }) };
+  if (node.cardStyle === "icon") return { nameSide: textSide, ...drawn, ...iconStyleOf(appearance, canvas) };
+  const outlined = { ...drawn, ...style, ...definedFields({ highlight: color }) };
   if (isShape(node)) return outlined;
   return { ...outlined, outline, ...(kindDirectory.isContainer(node.kind) && { icon: iconId ?? "none" }) };
 }
 
 /** An icon has its own colors, so these are for its text. */
-function iconLookOf({ look, captionLook }: DrawnAppearance, canvas: CanvasTransform): Omit<BoxLook, "color"> {
-  const { fontSize, descriptionSize, textColor, bold, noWrap, zIndex } = look;
-  return canvas.look({
+function iconStyleOf({ style, captionStyle }: DrawnAppearance, canvas: CanvasTransform): Omit<DrawnBoxStyle, "color"> {
+  const { fontSize, descriptionSize, textColor, bold, noWrap, zIndex } = style;
+  return canvas.style({
     ...definedFields({ fontSize, descriptionSize, textColor, bold, noWrap, zIndex }),
-    ...captionLook,
+    ...captionStyle,
   });
 }
 
@@ -54,22 +54,22 @@ export function toBoxAnnotation(
   canvas: CanvasTransform,
 ): Unplaced | null {
   const { type, text, outline: shape, isIcon, iconId: icon, link, textSide = "bottom" } = appearance;
-  const look = canvas.look(appearance.look);
+  const style = canvas.style(appearance.style);
   const content = { ...(text !== "" && { text: toLongText(text) }), ...definedFields({ link }) };
   if (imageId !== undefined && text === "")
-    return { type: "image", image: imageId, ...content, ...definedFields({ zIndex: look.zIndex }) };
+    return { type: "image", image: imageId, ...content, ...definedFields({ zIndex: style.zIndex }) };
   if (isIcon && (imageId ?? icon) !== undefined) {
     const artwork = definedFields({ icon, image: imageId });
-    return { type: "text", shape, nameSide: textSide, ...artwork, ...content, ...iconLookOf(appearance, canvas) };
+    return { type: "text", shape, nameSide: textSide, ...artwork, ...content, ...iconStyleOf(appearance, canvas) };
   }
-  const styled = { ...content, ...omit(look, "color"), ...definedFields({ colour: look.color }) };
+  const styled = { ...content, ...omit(style, "color"), ...definedFields({ colour: style.color }) };
   if (type === "text") return text === "" ? null : { type, ...styled };
   return type === "note" ? { type, ...styled } : { type: "text", shape, ...styled };
 }
 
 /** The points are relative to the corner of the stroke's box. */
-export function toStrokeAnnotation({ box, points, width, look }: DrawnStroke, canvas: CanvasTransform): Unplaced {
-  const { color: colour, ...exact } = canvas.look(look);
+export function toStrokeAnnotation({ box, points, width, style }: DrawnStroke, canvas: CanvasTransform): Unplaced {
+  const { color: colour, ...exact } = canvas.style(style);
   const corner = canvas.point(box);
   const offsets = points.map((point) => offsetBetween(corner, canvas.point(point)));
   const penWidth = width === undefined ? undefined : clamp(canvas.length(width), 0.25, limits.penWidth);

@@ -26,7 +26,7 @@ const body: readonly Position[] = [
 ];
 
 /** Returns the strokes of draw.io's UML actor. */
-export function stickFigure(key: string, box: Box, style: DrawnStyle): readonly Stroke[] {
+export function traceActor(key: string, box: Box, style: DrawnStyle): readonly Stroke[] {
   const { color, strokeColor, fillColor, strokeWidth: width } = style;
   const inBox = ({ x, y }: Position): Position => ({ x: box.x + x * box.width, y: box.y + y * box.height });
   return [
