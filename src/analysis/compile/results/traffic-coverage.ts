@@ -1,4 +1,3 @@
-import { fileKinds } from "#library/families.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
@@ -41,7 +40,7 @@ export function findDrawnStores({ drawnEdges, resolved }: CompiledDesign): Reado
   const drawnIds = new Set(edges.filter(isExplicitlyDisplayOnly).flatMap(endsOf));
   const calledIds = new Set(edges.filter((edge) => !isExplicitlyDisplayOnly(edge)).flatMap(endsOf));
   const isOnlyDrawn = (id: string): boolean => drawnIds.has(id) && !calledIds.has(id);
-  return new Set(resolved.nodes.filter(({ kind, node }) => fileKinds.has(kind.id) && isOnlyDrawn(node.id)));
+  return new Set(resolved.nodes.filter(({ kind, node }) => kind.tags.includes("files") && isOnlyDrawn(node.id)));
 }
 
 function isComponent({ kind, node }: ResolvedNode): boolean {
