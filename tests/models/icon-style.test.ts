@@ -31,17 +31,17 @@ const numbersIn = (svg: string, pattern: RegExp) =>
 /** Reads each component's icon, text, and rectangles from the image, so it doesn't share the layout's arithmetic. */
 function visibleBoxes(svg: string): Box[] {
   const components = svg.split("<g><title>").slice(1);
-  return components.flatMap((part) => {
+  return components.flatMap((markup) => {
     const icons = numbersIn(
-      part,
+      markup,
       /<g transform="translate\(([-\d.]+) ([-\d.]+)\) scale\(([\d.]+)\)"[^>]*><(?:path|rect)/g,
     )
       .slice(0, 1)
       .map(([x, y, scale]) => ({ x, y, width: 34 * scale, height: 34 * scale }));
-    const rectangles = numbersIn(part, /<rect x="([-\d.]+)" y="([-\d.]+)" width="([\d.]+)" height="([\d.]+)"/g).map(
+    const rectangles = numbersIn(markup, /<rect x="([-\d.]+)" y="([-\d.]+)" width="([\d.]+)" height="([\d.]+)"/g).map(
       ([x, y, width, height]) => ({ x, y, width, height }),
     );
-    const lines = [...part.matchAll(/<text x="([-\d.]+)" y="([-\d.]+)" font-size="([\d.]+)"([^>]*)>([^<]*)/g)].map(
+    const lines = [...markup.matchAll(/<text x="([-\d.]+)" y="([-\d.]+)" font-size="([\d.]+)"([^>]*)>([^<]*)/g)].map(
       ([, x, y, size, rest = "", text = ""]) => {
         const width = textWidth(text, Number(size), rest.includes("600") ? 600 : 400);
         const shift = rest.includes("middle") ? width / 2 : rest.includes('"end"') ? width : 0;
@@ -67,7 +67,7 @@ function strayTips(svg: string, expectedCount: number): Position[] {
 const name = fc
   .array(fc.stringMatching(/^[a-z]{2,12}$/), { minLength: 1, maxLength: 4 })
   .map((words) => words.join(" "));
-const look: fc.Arbitrary<Partial<DesignNode>> = fc.oneof(
+const nodeStyle: fc.Arbitrary<Partial<DesignNode>> = fc.oneof(
   fc.constant({}),
   fc.constant({ cardStyle: "icon", size: iconCardSize } as const),
   fc.record(
@@ -94,7 +94,7 @@ const line = fc.record(
 
 const diagrams = fc
   .record({
-    nodes: fc.array(fc.tuple(look, name, jitter, jitter), { minLength: 2, maxLength: 9 }),
+    nodes: fc.array(fc.tuple(nodeStyle, name, jitter, jitter), { minLength: 2, maxLength: 9 }),
     lines: fc.array(fc.tuple(fc.nat(), fc.nat(), line, fc.boolean()), { minLength: 1, maxLength: 12 }),
   })
   .map(({ nodes, lines }): Design => {
@@ -138,7 +138,7 @@ test.each([1, 1000])("lines end at icons that show metrics, at %d times the load
 test("the names of a cloud diagram have one size, of at least 10 px in an 800 px column", () => {
   const svg = sketch(awsStore.open(), { fitsColumn: true, hasLegend: true });
   const names = svg.split("<g><title>").slice(1);
-  const sizes = new Set(names.map((part) => Number(/font-size="([\d.]+)"/.exec(part)?.[1])));
+  const sizes = new Set(names.map((markup) => Number(/font-size="([\d.]+)"/.exec(markup)?.[1])));
   const width = Number(/ width="([\d.]+)"/.exec(svg)?.[1]);
   expect(names).toHaveLength(20);
   expect(sizes.size).toBe(1);

@@ -26,7 +26,7 @@ export interface EdgeLabel {
   readonly at: number | undefined;
   readonly scale: number;
   readonly stepScale: number;
-  /** True if the text is only a name with a stated font size. */
+  /** True if the text is only a name with an exact font size. */
   readonly isExact?: boolean;
   /** True if the text is only a rate, which the cards also show. */
   readonly isOptional?: boolean;
@@ -56,7 +56,7 @@ export function edgeLabel(
   const text = joinNonEmpty([rate, label === edge.name ? name : label], ", ");
   const step = stepOfEdges(design, merged ?? [edge]);
   if (text + step === "") return null;
-  // A stated size applies to the author's text, and not to what the analysis adds.
+  // An exact size applies to the author's text, and not to what the analysis adds.
   const { fontSize, ...unsized } = edge;
   const isExact = fontSize !== undefined && text === name;
   return {

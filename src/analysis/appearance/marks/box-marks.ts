@@ -137,7 +137,7 @@ export interface OutlinedContainer {
   readonly iconSize: number | undefined;
 }
 
-/** Returns how to draw a container that has an outline: with no fill, glyph, or name beyond those that it states. */
+/** Returns how to draw a container that has an outline: with no fill, glyph, or name beyond those that it sets. */
 export function outlinedContainerOf(node: DesignNode): OutlinedContainer | undefined {
   const { outline, highlight, icon = "none", image, fontSize = textFonts.small.size, align = "left" } = node;
   if (outline === undefined) return undefined;

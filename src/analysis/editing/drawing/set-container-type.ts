@@ -48,7 +48,7 @@ export const setContainerType: Command<{ readonly id: string; readonly type: str
   return changeKind(design, { id, kind: type, kinds, ...(isGroup(item) && { keep: [] }) });
 };
 
-function exactLookOf(item: DesignNode | Annotation): ExactBoxStyle & Style<"align"> {
+function outlineStyleOf(item: DesignNode | Annotation): ExactBoxStyle & Style<"align"> {
   return { ...exactStyleOf(item), ...definedFields({ align: item.align, zIndex: item.zIndex }) };
 }
 
@@ -56,8 +56,8 @@ function frameToBoundary(design: Design, frame: Annotation): CommandResult {
   const { id, text, parent, position, colour: highlight, dash, link, locked } = frame;
   const name = text?.replace(/\s+/g, " ").slice(0, limits.labelLength) || undefined;
   const fields = definedFields({ name, parent, position, highlight, dash, link, locked });
-  const look = frame.fontSize === undefined ? {} : ({ ...exactLookOf(frame), outline: "rectangle" } as const);
-  const node: DesignNode = { id, kind: "boundary", size: annotationSize(frame), ...fields, ...look };
+  const style = frame.fontSize === undefined ? {} : ({ ...outlineStyleOf(frame), outline: "rectangle" } as const);
+  const node: DesignNode = { id, kind: "boundary", size: annotationSize(frame), ...fields, ...style };
   const covered = itemsInFrame(design, itemBoxesOf(design, kinds.isContainer), id);
   // A component that's in a zone must stay in it.
   const ids = covered.filter((other) => canvasItem(design, other)?.parent === parent);
@@ -69,8 +69,8 @@ function containerToFrame(design: Design, node: DesignNode): CommandResult {
   const { id, name: text, parent, position, size = emptyContainerSize, dash, link, locked } = node;
   const removed = removeItems(design, { ids: [id], children: "lift" });
   if (!removed.ok) return removed;
-  const look = node.outline && exactLookOf(node);
-  const fields = { ...definedFields({ text, parent, position, colour: node.highlight, dash, link, locked }), ...look };
+  const style = node.outline && outlineStyleOf(node);
+  const fields = { ...definedFields({ text, parent, position, colour: node.highlight, dash, link, locked }), ...style };
   // The frame takes over the ID, so arrows stay attached.
   const annotations = mapRecords(removed.value.annotations, (item) =>
     withField(item, "ends", design.annotations.get(item.id)?.ends),

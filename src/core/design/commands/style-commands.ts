@@ -127,7 +127,7 @@ export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLo
 
 export type Layer = "front" | "back" | "forward" | "backward";
 
-/** Changes the z-order of items within their table, or across both tables if the design states the order. */
+/** Changes the z-order of items within their table, or across both tables if the design sets the order. */
 export const reorderItems: Command<{ readonly ids: readonly string[]; readonly to: Layer }> = (design, { ids, to }) => {
   const selected = new Set(ids);
   const items = canvasItems(design);

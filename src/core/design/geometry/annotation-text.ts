@@ -93,7 +93,7 @@ const measure = memoize((annotation: Annotation): Measured => {
 
 /** Returns the size of the content, or else the set or default size increased to fit the text. */
 export function annotationSize(annotation: Annotation): Size {
-  // Text with a stated font size overflows.
+  // Text with an exact font size overflows.
   if (annotation.fontSize !== undefined) return annotation.size ?? defaultAnnotationSize[annotation.type];
   return measure(annotation).size;
 }

@@ -6,7 +6,7 @@ import { type Box, zeroPoint } from "./box.ts";
 import { safetyFactor, textWidth } from "./text-width.ts";
 import { breakLines, breakPolicies } from "./wrap-text.ts";
 
-/** Literal text at a stated size, placed as drawing tools place it. */
+/** Literal text at an exact size, placed as drawing tools place it. */
 export interface ExactText {
   readonly lines: readonly ExactLine[];
   /** The box around the lines. It can extend beyond the item. */
@@ -86,7 +86,7 @@ function layOut(style: TextStyle, name: string | undefined, description: string 
   return { lines, area, alignment };
 }
 
-/** Lays out the name and description of a shape. Returns undefined if it has no stated font size. */
+/** Lays out the name and description of a shape. Returns undefined if it has no exact font size. */
 export function exactTextOfShape(node: DesignNode, box: Box): ExactText | undefined {
   const { fontSize, description } = node;
   const name = shownName(node);
@@ -94,7 +94,7 @@ export function exactTextOfShape(node: DesignNode, box: Box): ExactText | undefi
   return layOut({ align: "center", verticalAlign: "middle", ...node, fontSize }, name || undefined, description, box);
 }
 
-/** Lays out the text of a note, text, or frame. Returns undefined if it has no stated font size. */
+/** Lays out the text of a note, text, or frame. Returns undefined if it has no exact font size. */
 export function exactTextOf(annotation: Annotation, box: Box): ExactText | undefined {
   const { fontSize, text = "" } = annotation;
   if (fontSize === undefined) return undefined;

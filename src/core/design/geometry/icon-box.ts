@@ -33,8 +33,8 @@ const nameGap = 4;
 const maxNameHeight = 50;
 /** A name wraps at this width, but never inside a word. It stretches to avoid a third line. */
 const nameWidth = { ems: 8, max: 208, stretch: 1.15 } as const;
-/** A stated font size comes with the author's line breaks, so only a whole paragraph wraps. */
-const statedWidthInEms = 30;
+/** An exact font size comes with the author's line breaks, so only a whole paragraph wraps. */
+const exactWidthInEms = 30;
 
 export function wrapDescription(text: string | undefined, width: number): readonly string[] {
   return text === undefined ? [] : wrapText(text, descriptionFont, width).flatMap((paragraph) => paragraph.lines);
@@ -75,7 +75,7 @@ export interface IconLabel {
 
 interface IconLabelOptions {
   readonly name: string;
-  /** The font size, unless the node states its own. */
+  /** The font size, unless the node sets its own. */
   readonly nameSize?: number;
   /** The space to leave below the text, such as for metrics. */
   readonly footer?: Size;
@@ -130,9 +130,9 @@ function placeLabel(
   };
 }
 
-function wrapName(name: string, statedSize: number | undefined, usualSize: number): FittedText {
-  const fontSize = statedSize ?? usualSize;
-  const width = statedSize ? statedWidthInEms * fontSize : Math.min(nameWidth.ems * fontSize, nameWidth.max);
+function wrapName(name: string, exactSize: number | undefined, usualSize: number): FittedText {
+  const fontSize = exactSize ?? usualSize;
+  const width = exactSize ? exactWidthInEms * fontSize : Math.min(nameWidth.ems * fontSize, nameWidth.max);
   const font = { size: fontSize, weight: 600 } as const;
   const wrap = (paragraph: string): readonly string[] => {
     const wrapAt = (maxWidth: number): readonly string[] =>

@@ -37,7 +37,7 @@ export function labelScaleOf({ textSize = "small", fontSize }: LineStyle, minSca
   return fontSize === undefined ? Math.max(textScales[textSize], minScale) : fontSize / labelFont.size;
 }
 
-/** A label with a stated font size has its own line breaks, and no chip. */
+/** A label with an exact font size has its own line breaks, and no chip. */
 export function exactLabelShape(text: string, scale: number): LabelShape {
   const { lines, width, height } = shapeOf(text.split("\n"), scale);
   const padding = { x: 2 * scale * labelFont.paddingX, y: 2 * scale * labelFont.paddingY };

@@ -5,15 +5,15 @@ import type { Box } from "./box.ts";
 /** The x and y of a corner, or of a cubic Bézier curve's two control points and its end, as fractions of the box. */
 type Step = readonly number[];
 
-/** A closed figure. The first step is its start. */
-type Figure = readonly Step[];
+/** A closed contour. The first step is its start. */
+type Contour = readonly Step[];
 
-function parseFigure(steps: string): Figure {
+function parseContour(steps: string): Contour {
   return steps.split(",").map((step) => step.trim().split(" ").map(Number));
 }
 
 /** Two curves approximate an ellipse closely enough for a cap or a head. */
-function oval(left: number, right: number, bottom: number): Figure {
+function oval(left: number, right: number, bottom: number): Contour {
   const middle = bottom / 2;
   const above = middle - (2 * bottom) / 3;
   const below = middle + (2 * bottom) / 3;
@@ -24,7 +24,7 @@ function oval(left: number, right: number, bottom: number): Figure {
   ];
 }
 
-function cylinder({ width, height }: Box): readonly Figure[] {
+function cylinder({ width, height }: Box): readonly Contour[] {
   const cap = Math.min(1 / 6, width / height / 7);
   const body = [
     [0, cap],
@@ -35,7 +35,7 @@ function cylinder({ width, height }: Box): readonly Figure[] {
   return [body, oval(0, 1, 2 * cap)];
 }
 
-function person({ width, height }: Box): readonly Figure[] {
+function person({ width, height }: Box): readonly Contour[] {
   const radius = Math.min(width, height) / 6;
   const x = radius / width;
   const y = radius / height;
@@ -53,7 +53,7 @@ function person({ width, height }: Box): readonly Figure[] {
   return [body, oval(0.5 - x, 0.5 + x, 2 * y)];
 }
 
-const fixedFigures = {
+const fixedContours = {
   diamond: "0.5 0, 1 0.5, 0.5 1, 0 0.5",
   hexagon: "0.2 0, 0.8 0, 1 0.5, 0.8 1, 0.2 1, 0 0.5",
   parallelogram: "0.17 0, 1 0, 0.83 1, 0 1",
@@ -67,9 +67,9 @@ const fixedFigures = {
 /** The shapes that SVG has no element for. */
 type PathShape = Exclude<Shape, "rectangle" | "ellipse">;
 
-function figuresOf(shape: PathShape, box: Box): readonly Figure[] {
+function contoursOf(shape: PathShape, box: Box): readonly Contour[] {
   if (shape === "cylinder") return cylinder(box);
-  return shape === "person" ? person(box) : [parseFigure(fixedFigures[shape])];
+  return shape === "person" ? person(box) : [parseContour(fixedContours[shape])];
 }
 
 function pointsOf(step: Step, { x, y, width, height }: Box): readonly Position[] {
@@ -79,21 +79,21 @@ function pointsOf(step: Step, { x, y, width, height }: Box): readonly Position[]
   }));
 }
 
-/** Returns the SVG path data of each of a shape's figures, from back to front. */
+/** Returns the SVG path data of each of a shape's contours, from back to front. */
 export function outlinePaths(shape: PathShape, box: Box): readonly string[] {
   const formatStep = (step: Step, index: number): string => {
     const command = step.length > 2 ? "C" : "L";
     const points = pointsOf(step, box).map(({ x, y }) => `${Number(x.toFixed(2))} ${Number(y.toFixed(2))}`);
     return (index === 0 ? "M" : command) + points.join(" ");
   };
-  return figuresOf(shape, box).map((figure) => `${figure.map(formatStep).join("")}Z`);
+  return contoursOf(shape, box).map((contour) => `${contour.map(formatStep).join("")}Z`);
 }
 
 const curveSamples = 16;
 
-function toPolygon(figure: Figure, box: Box): readonly Position[] {
+function toPolygon(contour: Contour, box: Box): readonly Position[] {
   const polygon: Position[] = [];
-  for (const step of figure) {
+  for (const step of contour) {
     const points = pointsOf(step, box);
     const controls = [...polygon.slice(-1), ...points];
     if (points.length === 1) polygon.push(...points);
@@ -123,7 +123,7 @@ function isInPolygon(polygon: readonly Position[], { x, y }: Position): boolean 
 
 /** Approximates a shape's paths with straight sides, from back to front. */
 export function outlinePolygons(shape: PathShape, box: Box): readonly (readonly Position[])[] {
-  return figuresOf(shape, box).map((figure) => toPolygon(figure, box));
+  return contoursOf(shape, box).map((contour) => toPolygon(contour, box));
 }
 
 /** Returns a test for whether a point is inside a shape. */

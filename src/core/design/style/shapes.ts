@@ -56,7 +56,7 @@ export function settleShapes(design: Design, plainBoxId?: string): Design {
   return isSame ? design : withoutBrokenCalls({ ...design, nodes, edges });
 }
 
-/** An imported shape keeps its look. Any other becomes a card with the same center, and at least the default size. */
+/** An imported shape keeps its style. Any other becomes a card with the same center, and at least the default size. */
 function asComponent(node: DesignNode): DesignNode {
   if (node.fontSize !== undefined) {
     const { shape: _, ...look } = node;

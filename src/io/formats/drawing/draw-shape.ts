@@ -19,7 +19,7 @@ import { textOffsetTo, textPadding } from "./text-offset.ts";
 
 interface DrawnShape {
   readonly appearance: DrawnAppearance;
-  /** What the shape's own item can't show, from back to front. It's in front of that item. */
+  /** The pieces that the shape's own item can't show, from back to front. They're in front of that item. */
   readonly extras: readonly (DrawnAppearance | DrawnStroke)[];
 }
 

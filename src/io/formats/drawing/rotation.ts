@@ -5,7 +5,7 @@ import { rotate } from "./geometry.ts";
 
 // A design's shapes are upright, so a rotated one gets the nearest quarter turn. Angles are in degrees, clockwise.
 
-/** Nobody sees a smaller tilt. */
+/** A smaller tilt is invisible. */
 const maxTilt = 3;
 
 /** Returns 0 to 3. */

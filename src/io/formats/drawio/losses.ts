@@ -30,7 +30,7 @@ export const losses: readonly Loss<ShownCell>[] = [
   {
     noun: "image",
     outcome: "missing from a label or a line",
-    applies: ({ cell, isOnLine }) => cell.hasImageInLabel || (isOnLine && cell.label === "" && isPicture(cell)),
+    applies: ({ cell, isOnLine }) => cell.hasImageInLabel || (isOnLine && cell.label === "" && isImage(cell)),
   },
   {
     noun: "special shape",
@@ -98,7 +98,7 @@ const distinctFamilies = /courier|mono|console|times|georgia|garamond|comic|arch
 
 const isPerson = ({ appearance }: Shape): boolean => appearance?.shape === "person";
 
-const isPicture = ({ shape, style }: Cell): boolean => style.has("image") || shape.startsWith("mxgraph.");
+const isImage = ({ shape, style }: Cell): boolean => style.has("image") || shape.startsWith("mxgraph.");
 
 const isSymbol = (marker = "none"): boolean => marker !== "none" && marker !== "" && !isArrowhead(marker);
 

@@ -27,7 +27,8 @@ export const isLineLabel = (cell: Cell, byKey: PlacedCells["byKey"]): boolean =>
 /** @param labels the line's own text and the labels that are attached to it, except empty ones */
 export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells): Line {
   const { key, line, record, style, geometry } = cell;
-  const [source, target] = [cell.source, cell.target].map((end) => cells.byKey.get(end ?? ""));
+  const source = cells.byKey.get(cell.source ?? "");
+  const target = cells.byKey.get(cell.target ?? "");
   const origin = cells.placements.get(cell)?.box ?? zeroPoint;
   // The stored route of a line to a collapsed container leads to its collapsed box.
   const hasRoute = cells.placements.get(source)?.collapsedIn === cells.placements.get(target)?.collapsedIn;

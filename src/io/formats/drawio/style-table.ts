@@ -47,7 +47,7 @@ export const outlines: Readonly<Record<Shape, { readonly style: string; readonly
   person: { style: "shape=mxgraph.c4.person2;", names: /^mxgraph\.c4\.person2?$/ },
 };
 
-/** What draw.io's named styles, such as the "text" in "text;html=1", set unless the cell overrides it. */
+/** The defaults of draw.io's named styles, such as the "text" in "text;html=1". */
 const baseStyles: ReadonlyMap<string, string> = new Map(
   Object.entries({
     text: "fillColor=none;strokeColor=none;align=left;verticalAlign=top",

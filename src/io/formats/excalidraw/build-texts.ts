@@ -97,7 +97,8 @@ export function buildTexts({ key, label, style }: ExportElement, box: Box, form:
     }
     return wrapped;
   });
-  const [width, height] = [Math.ceil(maxOf(lines, widthOf)), lines.length * fontSize * lineHeight];
+  const width = Math.ceil(maxOf(lines, widthOf));
+  const height = lines.length * fontSize * lineHeight;
   const isAtTop = blocks !== null || form === "zone" || form === "frame";
   const left = { left: padding, center: (box.width - width) / 2, right: box.width - width - padding }[
     style.align ?? "center"

@@ -19,8 +19,8 @@ import { drawDiagram, type RenderOptions } from "./render-svg.ts";
 
 const size = { width: 120, height: 60 };
 const position = { x: 0, y: 0 };
-const look = { fontSize: 14, fillColor: "#1168bd", strokeColor: "#0b4884", textColor: "#ffffff", bold: true };
-const api: DesignNode = { id: "api", kind: "service", name: "Orders", outline: "hexagon", position, size, ...look };
+const style = { fontSize: 14, fillColor: "#1168bd", strokeColor: "#0b4884", textColor: "#ffffff", bold: true };
+const api: DesignNode = { id: "api", kind: "service", name: "Orders", outline: "hexagon", position, size, ...style };
 
 function designOf(nodes: DesignNode[], annotations: Annotation[] = [], edges: DesignEdge[] = []): Design {
   return { ...emptyDesign(), nodes: indexById(nodes), annotations: indexById(annotations), edges: indexById(edges) };
@@ -40,7 +40,7 @@ test("draws an outline exactly like the untyped shape if Analyze is off", () => 
   expect(draw(designOf([api]))).toContain(`</title>${marks}</g>`);
 });
 
-test.each([1, 0.2])("keeps text literal and at its stated size at a zoom of %d", (zoom) => {
+test.each([1, 0.2])("keeps text literal and at its exact size at a zoom of %d", (zoom) => {
   const text = "# **a_b** <i>";
   const note: Annotation = { id: "note", type: "note", text, fontSize: 7, position, size };
   const edge: DesignEdge = { id: "call", source: "api", target: "db", name: "reads\nrows", fontSize: 9 };
@@ -117,7 +117,7 @@ test("derives dark colors, and prints the light ones", () => {
 test.each([
   [{ textSize: "large" }, ["fontSize"]],
   [{ color: null }, ["fillColor", "strokeColor", "textColor"]],
-  [{ cardStyle: "card" }, ["outline", ...Object.keys(look)]],
+  [{ cardStyle: "card" }, ["outline", ...Object.keys(style)]],
 ] as const)("choosing %j removes %j", (style, removed) => {
   const node = valueOrNull(setStyle(designOf([api]), { ids: ["api"], style, kinds }))?.nodes.get("api") ?? {};
   expect(Object.keys(api).filter((key) => !(key in node))).toEqual(removed);
@@ -127,11 +127,11 @@ test("pastes an outline and its exact style onto a card, but not onto a line", (
   const edge: DesignEdge = { id: "call", source: "api", target: "db" };
   const design = designOf([api, { id: "db", kind: "cache" }], [], [edge]);
   const pasted = valueOrNull(pasteStyle(design, { ids: ["db", "call"], from: api, kinds }));
-  expect(pasted?.nodes.get("db")).toEqual({ id: "db", kind: "cache", outline: "hexagon", ...look });
+  expect(pasted?.nodes.get("db")).toEqual({ id: "db", kind: "cache", outline: "hexagon", ...style });
   expect(pasted?.edges.get("call")).toEqual(edge);
 });
 
-test("keeps the box and look of an imported shape that gets a type", () => {
+test("keeps the box and style of an imported shape that gets a type", () => {
   const { outline: _, ...plain } = api;
   const design = designOf([{ ...plain, kind: "undecided", shape: "hexagon" }]);
   const typed = valueOrNull(changeKind(design, { id: "api", kind: "service", kinds }));
