@@ -21,7 +21,7 @@ export interface LabelLine {
   readonly gap: number;
 }
 
-export const defaultFont: Font = { size: 12, color: undefined, isBold: false, isDecorated: false, family: "" };
+const defaultFont: Font = { size: 12, color: undefined, isBold: false, isDecorated: false, family: "" };
 
 /** As multiples of the enclosing element's font size. */
 const tagScales: ReadonlyMap<string, number> = new Map(
