@@ -42,6 +42,7 @@ function textsOf(value: unknown): readonly string[] {
     "inlineNote",
     "alt",
     "name",
+    "anchor",
     "anchors",
     "data",
     "page",
