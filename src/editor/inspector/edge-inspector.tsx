@@ -3,7 +3,6 @@ import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { heartbeatRule, modeledEdgeOf } from "#src/analysis/assumptions/modeled-edge.ts";
 import { isPicked } from "#src/analysis/compile/resolve/call-scales.ts";
-import { edgeStepsOf, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
 import { edgeUsesOf } from "#src/analysis/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/analysis/metrics/text/format-condition.ts";
 import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
@@ -21,6 +20,7 @@ import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { filterKeys, findById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { StepsField } from "#src/editor/shared/journeys/steps-field.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -87,7 +87,6 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
     ? `Guessed to be a ${isHeartbeat ? "heartbeat" : "reply"}, so it carries no traffic.`
     : "Carries no traffic. Use it for a push or a reply.";
   const command = isHeartbeat ? makeSyncCall : setDrawnOnly;
-  const steps = useSession(({ design }) => edgeStepsOf(design, edge.id));
   return (
     <div>
       <FieldRow isWide>
@@ -99,15 +98,7 @@ function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { read
         />
       </FieldRow>
       <FieldRow isWide>
-        <TextField
-          label="Step numbers"
-          value={steps.join(", ")}
-          placeholder="none"
-          onCommit={(text) => {
-            const numbers = text.match(/[^\s,]+/g) ?? [];
-            return run(`Number ${edgeName}`, setEdgeSteps, { id: edge.id, steps: numbers });
-          }}
-        />
+        <StepsField edge={edge} />
       </FieldRow>
       {touchesShape(design, edge) ? null : (
         <FieldRow>

@@ -80,7 +80,9 @@ export function CommandPalette({
           {errorMessage}
         </p>
         <Command.List ref={list} className={styles["list"]} label={label}>
-          <Command.Empty className={styles["empty"]}>No results. Try a different search.</Command.Empty>
+          {query === "" ? null : (
+            <Command.Empty className={styles["empty"]}>No results. Try a different search.</Command.Empty>
+          )}
           {/* The key includes the query, so that the highlight resets when the query changes. */}
           {groups.map((group) => (
             <Command.Group key={`${group.id} ${query}`} heading={group.heading}>

@@ -8,6 +8,7 @@ import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.t
 import { callsFrom, journeysFrom } from "#src/core/design/queries.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { type Numbering, numberingSlice, stopNumbering } from "#src/editor/shared/journeys/numbering-state.ts";
+import { StepsField } from "#src/editor/shared/journeys/steps-field.tsx";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -47,6 +48,9 @@ export function NumberingBar({ edgeId }: Numbering): ReactElement {
   return (
     <section className={classNames(barStyles["bar"], styles["bar"], styles["numbering"])} aria-label="Number steps">
       <p role="status">{describeStep(design, edge)}</p>
+      <div className={styles["steps"]}>
+        <StepsField key={edgeId} edge={edge} hideLabel />
+      </div>
       {buttons.map(([label, shortcut, hint, edit]) => (
         <Tooltip key={label} content={hint} shortcut={shortcut}>
           <button
