@@ -1,6 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { bottomRightOf, boxBetween, pointBox, segmentsAlong } from "#src/core/design/geometry/box.ts";
+import { boxBetween, pointBox, segmentsAlong } from "#src/core/design/geometry/box.ts";
 import { addTo, minBy, totalsBy } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Line, LineEnd } from "./drawing.ts";
@@ -153,18 +153,8 @@ const endsOf = ({ start, end }: Line): [LineEnd, LineEnd] =>
   start.hasArrowhead && !end.hasArrowhead ? [end, start] : [start, end];
 
 function segmentsOf(wire: Wire): Segment[] {
-  const { start, waypoints, end, isAutoRouted, record } = wire.line;
-  const points = record === undefined ? [start.point ?? [], waypoints, end.point ?? []].flat() : [];
-  spend(points.length * segmentSteps * (isAutoRouted ? 3 : 1));
-  return segmentsAlong(points).flatMap(([from, to]) => {
-    const bounds = boxBetween(from, to);
-    if (!isAutoRouted || bounds.width === 0 || bounds.height === 0) return [{ wire, from, to, box: bounds }];
-    // The route is unknown, but it follows the sides or the center lines of this box.
-    return [0, 0.5, 1]
-      .flatMap((fraction) => [
-        { ...bounds, x: bounds.x + fraction * bounds.width, width: 0 },
-        { ...bounds, y: bounds.y + fraction * bounds.height, height: 0 },
-      ])
-      .map((box) => ({ wire, from: box, to: bottomRightOf(box), box }));
-  });
+  const { corners, record } = wire.line;
+  const points = record === undefined ? corners : [];
+  spend(points.length * segmentSteps);
+  return segmentsAlong(points).map(([from, to]) => ({ wire, from, to, box: boxBetween(from, to) }));
 }

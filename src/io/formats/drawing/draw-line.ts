@@ -16,7 +16,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { DrawnAppearance, DrawnLine, DrawnPath } from "../../import/original/drawn-items.ts";
 import { reversePath } from "../../import/original/follow-path.ts";
 import { drawShape } from "./draw-shape.ts";
-import type { Line, LineText, Shape } from "./drawing.ts";
+import type { Line, LineText } from "./drawing.ts";
 import { textPadding } from "./text-offset.ts";
 import { traceCourse } from "./trace-course.ts";
 
@@ -43,45 +43,50 @@ function middleOf({ waypoints }: Line, course: Polyline): number {
 /** A label that's closer to its line than this is on it, in pixels. */
 const minLabelOffset = 3;
 
-function lettersOf({ at, distance, letters }: LineText, course: Polyline): Box {
-  const { point, direction } = tangentAt(course, at);
+/** A text is positioned along a line's corners, even if the line is curved. */
+function lettersOf({ at, distance, letters }: LineText, corners: Polyline): Box {
+  const { point, direction } = tangentAt(corners, at);
   return moveBox(letters, { x: point.x + direction.y * distance, y: point.y - direction.x * distance });
 }
 
-function labelOffsetOf(label: LineText, course: Polyline): Position | undefined {
-  const offset = offsetBetween(pointAt(course, label.at), centerOf(lettersOf(label, course)));
+function fractionOf({ at }: LineText, corners: Polyline, course: Polyline): number {
+  return course === corners ? at : roundToDigits(fractionNear(course, pointAt(corners, at)), 3);
+}
+
+function labelOffsetOf(letters: Box, anchor: Position): Position | undefined {
+  const offset = offsetBetween(anchor, centerOf(letters));
   return Math.hypot(offset.x, offset.y) < minLabelOffset ? undefined : offset;
 }
 
 /** A line has one label, so any other text on it is an item of its own. */
-function drawOtherText(other: LineText, key: string, course: Polyline): DrawnAppearance {
+function drawOtherText(other: LineText, key: string, corners: Polyline): DrawnAppearance {
   const { text, appearance } = other;
-  const box = expandBox(lettersOf(other, course), textPadding);
+  const box = expandBox(lettersOf(other, corners), textPadding);
   const fontSize = appearance.fontSize ?? textSizes.small;
   return drawShape({ key, line: 0, form: "text", label: text, box, fontSize, appearance }).appearance;
 }
 
 /** Returns how a line looks, from its tail to its head, or nothing if one of its ends has no position. */
-export function drawLine(line: Line, shapes: ReadonlyMap<string | undefined, Shape>): (DrawnLine | DrawnAppearance)[] {
+export function drawLine(line: Line): (DrawnLine | DrawnAppearance)[] {
   const [own, ...others] = line.texts ?? [];
-  const { key, label, text = own?.text ?? label, start, end, waypoints, appearance = {}, isAutoRouted } = line;
-  const course = traceCourse(line, shapes);
+  const { key, label, text = own?.text ?? label, start, end, waypoints, corners, appearance = {} } = line;
+  const course = traceCourse(line);
   if (course.length < 2) return [];
-  const { line: drawn = "straight", sourceSide, targetSide, labelAt = middleOf(line, course) } = appearance;
-  // A line is curved only at its bends.
-  const uncurved = isAutoRouted ? "elbow" : "straight";
+  const { line: drawn = "straight", sourceSide, targetSide } = appearance;
+  const labelAt = own ? fractionOf(own, corners, course) : middleOf(line, course);
   const path: DrawnPath = {
     ends: [start.key, end.key],
-    points: [start.point ?? [], waypoints, end.point ?? []].flat(),
-    line: drawn === "curved" && waypoints.length === 0 ? uncurved : drawn,
+    points: drawn === "curved" ? corners : [start.point ?? [], waypoints, end.point ?? []].flat(),
+    // A line is curved only at its bends.
+    line: drawn === "curved" && corners.length < 3 ? "straight" : drawn,
     ...definedFields({ sourceSide, targetSide, labelAt: text === "" ? undefined : labelAt }),
   };
   const isBackward = start.hasArrowhead && !end.hasArrowhead;
   const geometry = isBackward ? { path: reversePath(path), course: course.toReversed() } : { path, course };
   const box = boundingBoxOf(course.map(pointBox));
-  const labelOffset = own && labelOffsetOf(own, course);
+  const labelOffset = own && labelOffsetOf(lettersOf(own, corners), pointAt(course, labelAt));
   return [
     { type: "arrow", key, text, box, style: lineStyleOf(line), labelOffset, ...geometry },
-    ...others.map((other, index) => drawOtherText(other, `${key}:${index}`, course)),
+    ...others.map((other, index) => drawOtherText(other, `${key}:${index}`, corners)),
   ];
 }

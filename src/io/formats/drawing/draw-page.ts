@@ -40,9 +40,8 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
     for (const extra of extras) decorations.push(inFront({ ...extra, parent, pieceOf }));
   }
   for (const stroke of drawing.strokes ?? []) decorations.push(inFront(drawStroke(stroke)));
-  const shapesByKey = keyBy(drawing.shapes, ({ key }) => key);
   for (const line of drawing.lines) {
-    for (const item of drawLine(line, shapesByKey)) decorations.push(item.type === "arrow" ? item : inFront(item));
+    for (const item of drawLine(line)) decorations.push(item.type === "arrow" ? item : inFront(item));
   }
   return { appearances, decorations };
 }

@@ -120,7 +120,7 @@ function strokesOf(shape: Shape): readonly Stroke[] {
 }
 
 /** A junction is a rule along the middle of its box, or a dot at its center. */
-export function visibleBoxOf({ form, box }: Shape): Box {
+function visibleBoxOf({ form, box }: Shape): Box {
   if (form !== "junction") return box;
   const width = box.width > box.height ? box.width : 0;
   const height = box.height > box.width ? box.height : 0;

@@ -89,8 +89,10 @@ export interface Line extends DrawnElement {
   readonly start: LineEnd;
   readonly end: LineEnd;
   readonly waypoints: readonly Position[];
-  /** True if the drawing tool adds right-angle bends that the file doesn't store. */
-  readonly isAutoRouted: boolean;
+  /** The ends and every bend, including those that the tool computes. Empty if an end has no position. */
+  readonly corners: readonly Position[];
+  /** True if a curve passes inside its corners, and not through them. */
+  readonly cutsCorners?: boolean;
   readonly isDashed: boolean;
 }
 

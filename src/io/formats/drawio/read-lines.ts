@@ -1,8 +1,16 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, centerOf, pointBox, translate, zeroPoint } from "#src/core/design/geometry/box.ts";
-import type { Side } from "#src/core/design/style/style.ts";
-import { definedFields, unique } from "#src/core/util/collections.ts";
+import {
+  type Box,
+  boxAround,
+  centerOf,
+  expandBox,
+  pointBox,
+  translate,
+  zeroPoint,
+} from "#src/core/design/geometry/box.ts";
+import { type Side, sides } from "#src/core/design/style/style.ts";
+import { definedFields, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type Line, type LineEnd, type LineText, toCoordinate } from "../drawing/drawing.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
@@ -14,7 +22,9 @@ import { childrenOf } from "./parse-pages.ts";
 import { findPoint, type Placements, pointOf } from "./place-cells.ts";
 import { displayedText, fontStyleOf, placeLabel } from "./place-label.ts";
 import { styleOf } from "./read-shape.ts";
-import { type CellStyle, directionOf, isArrowhead, readStyle, rotationOf } from "./style-table.ts";
+import { routeLine } from "./route-line.ts";
+import { type CellStyle, directionOf, isArrowhead, outlineOf, readStyle, rotationOf } from "./style-table.ts";
+import { pointToward, type Terminal } from "./terminal.ts";
 
 export interface PlacedCells {
   readonly byKey: ReadonlyMap<string, Cell>;
@@ -35,6 +45,12 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
   const start = readEnd(cell, "source", cells, hasRoute);
   const end = readEnd(cell, "target", cells, hasRoute);
   const points = hasRoute ? childrenOf(childrenOf(geometry, "Array")[0], "mxPoint") : [];
+  const waypoints = points.map((point) => translate(pointOf(point), origin));
+  const isLoop = source !== undefined && source === target;
+  const corners =
+    start.terminal && end.terminal
+      ? routeLine({ source: start.terminal, target: end.terminal, waypoints, style, isLoop })
+      : [];
   const main = record === undefined ? (labels.find(({ label }) => !isMarker(label)) ?? labels[0] ?? cell) : cell;
   const { fontSize, textColor } = fontStyleOf(main);
   const placement = {
@@ -52,8 +68,9 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
     appearance: { ...readStyle(style, true), ...placement, ...definedFields({ fontSize, textColor }) },
     start: { key: start.key, point: start.point, hasArrowhead: isArrowhead(style.get("startArrow") ?? "none") },
     end: { key: end.key, point: end.point, hasArrowhead: isArrowhead(style.get("endArrow") ?? "classic") },
-    waypoints: points.map((point) => translate(pointOf(point), origin)),
-    isAutoRouted: (style.get("edgeStyle") ?? "none") !== "none",
+    waypoints,
+    corners,
+    cutsCorners: true,
     // Every C4 relationship is dashed.
     isDashed: style.get("dashed") === "1" && !isC4,
   };
@@ -84,6 +101,7 @@ function joinLabels(labels: readonly Cell[]): string {
 interface ReadEnd extends Omit<LineEnd, "hasArrowhead"> {
   /** Set if the end is pinned. */
   readonly side?: Side | undefined;
+  readonly terminal: Terminal | undefined;
 }
 
 function readEnd(line: Cell, end: "source" | "target", cells: PlacedCells, canBePinned: boolean): ReadEnd {
@@ -92,14 +110,42 @@ function readEnd(line: Cell, end: "source" | "target", cells: PlacedCells, canBe
   const key = whole !== undefined && isLineLabel(whole, cells.byKey) ? whole.parent : whole?.key;
   if (bound === undefined || box === undefined || whole?.isVertex !== true) {
     const loose = findPoint(line, `${end}Point`);
-    return { key, point: loose && translate(loose, cells.placements.get(line)?.box ?? zeroPoint) };
+    const point = loose && translate(loose, cells.placements.get(line)?.box ?? zeroPoint);
+    return { key, point, terminal: point && { box: pointBox(point), fixed: point } };
   }
   const prefix = end === "source" ? "exit" : "entry";
-  const isPinned = canBePinned && line.style.has(`${prefix}X`) && line.style.has(`${prefix}Y`);
-  if (!isPinned) return { key, point: centerOf(box) };
-  const point = anchorOn(box, bound.style, (name) => line.style.get(prefix + name));
-  return { key, point, side: sideAt(point, turnBox(box, rotationOf(bound.style))) };
+  const anchor = (name: string): string | undefined => line.style.get(prefix + name);
+  const isPinned = canBePinned && anchor("X") !== undefined && anchor("Y") !== undefined;
+  if (!isPinned) {
+    const spacing =
+      toCoordinate(line.style.get("perimeterSpacing")) + toCoordinate(line.style.get(`${end}PerimeterSpacing`));
+    const constraint = bound.style.get("portConstraint") ?? line.style.get(`${end}PortConstraint`);
+    return { key, point: centerOf(box), terminal: { ...terminalOf(bound, box, spacing), sides: sidesOf(constraint) } };
+  }
+  const terminal = terminalOf(bound, box, 0);
+  const point = anchorOn(box, bound.style, anchor);
+  const side = sideAt(point, turnBox(box, rotationOf(bound.style)));
+  const fixed = anchor("Perimeter") === "0" || side === undefined ? point : pointToward(terminal, point);
+  return { key, point, side, terminal: { ...terminal, fixed } };
 }
+
+/** Lines end at a shape's perimeter, which is its box unless its style names another. */
+function terminalOf({ style, shape }: Cell, box: Box, spacing: number): Terminal {
+  const perimeter = style.get("perimeter") ?? style.get("") ?? "";
+  if (perimeter === "centerPerimeter" || shape === "waypoint") return { box: pointBox(centerOf(box)) };
+  const bounds = turnBox(box, rotationOf(style));
+  // A bar has its line in the middle of its box.
+  const thickness = bounds.width > bounds.height ? { ...bounds, height: 1 } : { ...bounds, width: 1 };
+  if (/^(?:line$|backbone)/.test(perimeter)) return { box: boxAround(centerOf(box), thickness) };
+  const outline = /^(?:ellipse|rhombus|hexagon|parallelogram|triangle)/.test(perimeter) ? outlineOf(style) : undefined;
+  const margin = Math.max(0, spacing + toCoordinate(style.get("perimeterSpacing")));
+  return { box: expandBox(bounds, margin), outline: perimeter.startsWith("ellipse") ? "ellipse" : outline };
+}
+
+const compass = { top: "north", right: "east", bottom: "south", left: "west" } as const;
+
+const sidesOf = (constraint = ""): readonly Side[] | undefined =>
+  nonEmpty(sides.filter((side) => constraint.includes(compass[side])));
 
 /**
  * An anchor is stored as fractions of the shape's size while it faces east. The shape's direction, flips, and rotation
@@ -132,12 +178,8 @@ export function readBlockArrow(cell: Cell, box: Box): Line {
   const isFlipped = style.get(isLevel ? "flipH" : "flipV") === "1";
   const degrees = direction + (isFlipped ? 180 : 0) + rotationOf(style);
   const half = (isLevel ? box.width : box.height) / 2;
-  const endAt = (offset: number, hasArrowhead: boolean): LineEnd => ({
-    key: undefined,
-    point: rotate({ x: center.x + offset, y: center.y }, center, (degrees * Math.PI) / 180),
-    hasArrowhead,
-  });
-  const start = endAt(-half, /double|twoWay/.test(shape));
+  const corners = [-half, half].map((x) => rotate({ x: center.x + x, y: center.y }, center, (degrees * Math.PI) / 180));
+  const start = { key: undefined, point: corners[0], hasArrowhead: /double|twoWay/.test(shape) };
   const chosen = { weight: "thick", heads: start.hasArrowhead ? "both" : "end" } as const;
   const { fontSize, textColor } = fontStyleOf(cell);
   const { fillColor, strokeColor } = readStyle(style);
@@ -149,9 +191,9 @@ export function readBlockArrow(cell: Cell, box: Box): Line {
     style: chosen,
     appearance: { ...chosen, ...definedFields({ fontSize, textColor, strokeColor: color }) },
     start,
-    end: endAt(half, true),
+    end: { key: undefined, point: corners[1], hasArrowhead: true },
     waypoints: [],
-    isAutoRouted: false,
+    corners,
     isDashed: false,
   };
 }

@@ -120,7 +120,7 @@ function readLine(
     start: { key: resolve(ends[0]), point: points[0], hasArrowhead: isArrowhead(startArrowhead) },
     end: { key: resolve(ends[1]), point: points.at(-1), hasArrowhead: isArrowhead(endArrowhead) },
     waypoints: points.slice(1, -1),
-    isAutoRouted: false,
+    corners: points,
     isDashed: strokeStyle === "dashed" || strokeStyle === "dotted",
   };
 }
