@@ -39,8 +39,7 @@ export function bodyMarks(annotation: Annotation, box: Box, palette: DiagramPale
     ];
   const steps = points.map((value, index) => (index % 2 === 0 ? `L${box.x + value}` : ` ${box.y + value}`));
   const pen = {
-    stroke: exactStroke ?? ink ?? palette.ink,
-    strokeWidth: penWidth,
+    ...border(exactStroke ?? ink ?? palette.ink, penWidth, annotation.dash ?? "solid"),
     strokeLinecap: "round",
     strokeLinejoin: "round",
   };

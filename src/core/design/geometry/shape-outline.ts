@@ -104,7 +104,7 @@ function toPolygon(contour: Contour, box: Box): readonly Position[] {
 }
 
 /** De Casteljau's algorithm. The result has one point. */
-function curvePoint(controls: readonly Position[], t: number): readonly Position[] {
+export function curvePoint(controls: readonly Position[], t: number): readonly Position[] {
   if (controls.length < 2) return controls;
   const blended = controls.slice(1).map((to, index) => {
     const from = controls[index] ?? to;

@@ -13,8 +13,8 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { boxStyleFields } from "#src/core/design/style/style-schema.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import type { DrawnAppearance, DrawnBoxStyle, DrawnStroke } from "../../import/original/drawn-items.ts";
-import { findIconId } from "../../logos/find-icon-id.ts";
 import type { Shape, Stroke } from "./drawing.ts";
+import { distanceBetween } from "./geometry.ts";
 import { textOffsetTo, textPadding } from "./text-offset.ts";
 
 interface DrawnShape {
@@ -33,7 +33,11 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   const whole = appearanceOf(shape);
   const { key, text, style } = whole;
   const strokes = strokesOf(shape).map(drawStroke);
-  const parts = (shape.parts ?? []).flatMap((part) => drawShape(part).appearance);
+  const parts = (shape.parts ?? []).flatMap((part) => {
+    const drawn = drawShape(part);
+    const isBlank = drawn.appearance.type === "text" && drawn.appearance.text === "";
+    return isBlank ? drawn.extras : [drawn.appearance, ...drawn.extras];
+  });
   const onlyText: DrawnAppearance = {
     ...whole,
     type: "text",
@@ -45,8 +49,11 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   const hasArtwork = whole.isIcon && (whole.iconId ?? whole.image) !== undefined;
   const body = strokes.length > 0 || shape.isInvisible === true || (isGroup && hasArtwork) ? onlyText : whole;
   const extras = [...(isGroup && hasArtwork ? [{ ...whole, key: `${key}:icon`, text: "" }] : []), ...strokes, ...parts];
+  const { labelBox } = shape;
+  const coversText = ({ box }: { readonly box: Box }): boolean =>
+    labelBox === undefined || distanceBetween(box, labelBox) === 0;
   // An icon's name is always outside it.
-  const isTextCovered = text !== "" && shape.labelSide === undefined && (extras.length > 0 || whole.isIcon);
+  const isTextCovered = text !== "" && shape.labelSide === undefined && (extras.some(coversText) || whole.isIcon);
   if (!isTextCovered) return { appearance: body, extras };
   const ownText = { ...trimText(onlyText, shape.labelBox), key: `${key}:text` };
   return { appearance: { ...body, text: "" }, extras: [...extras, ownText] };
@@ -58,14 +65,11 @@ function trimText(text: DrawnAppearance, letters: Box | undefined): DrawnAppeara
 }
 
 function appearanceOf(shape: Shape): DrawnAppearance {
-  const { key, form, box, label, text = label, labelSide, image, link, collapsedBox, fontSize } = shape;
-  const isStencil = form === "icon" && image === undefined && shape.artwork === undefined;
-  const iconId = shape.iconId ?? (isStencil ? (findIconId(label) ?? undefined) : undefined);
-  const isCylinder = isStencil && iconId === undefined && shape.icon === "database";
+  const { key, form, box, label, text = label, labelSide, image, iconId, link, collapsedBox, fontSize } = shape;
   const style = { ...(shape.isUnfilled && { fillColor: "none" }), ...boxStyleOf(shape), fontSize };
   const isWritten = form === "text" || form === "note";
   // A stencil without artwork shows its text inside a plain outline, if that's where it is.
-  const canBeIcon = !isCylinder && ((iconId ?? image ?? labelSide) !== undefined || text === "");
+  const canBeIcon = (iconId ?? image ?? labelSide) !== undefined || text === "";
   return {
     key,
     type: isWritten ? form : image === undefined ? "shape" : "image",
@@ -76,7 +80,7 @@ function appearanceOf(shape: Shape): DrawnAppearance {
       ...(isWritten ? { align: "left", verticalAlign: "top" } : { align: "center", verticalAlign: "middle" }),
       ...style,
     },
-    outline: isCylinder ? "cylinder" : (shape.appearance?.shape ?? "rectangle"),
+    outline: shape.appearance?.shape ?? "rectangle",
     isIcon: form === "icon" && shape.artwork === undefined && canBeIcon,
     ...definedFields({ iconId, image, link, collapsedBox, textSide: labelSide, captionStyle: captionStyleOf(shape) }),
   };
@@ -103,8 +107,9 @@ function boxStyleOf({ appearance }: Pick<Shape, "appearance">): DrawnBoxStyle {
 export function drawStroke(stroke: Stroke): DrawnStroke {
   const { key, points, color, width } = stroke;
   const { fillColor, strokeColor } = boxStyleOf(stroke);
+  const dash = stroke.appearance?.dash === "solid" ? undefined : stroke.appearance?.dash;
   const box = boundingBoxOf(points.map(pointBox));
-  return { type: "freehand", key, box, points, width, style: definedFields({ color, fillColor, strokeColor }) };
+  return { type: "freehand", key, box, points, width, style: definedFields({ color, fillColor, strokeColor, dash }) };
 }
 
 /** The diameter of the dot that joins lines, in pixels. */
@@ -112,7 +117,7 @@ const dotSize = 6;
 
 function strokesOf(shape: Shape): readonly Stroke[] {
   const { key, form, artwork = [], appearance = {} } = shape;
-  if (form !== "junction") return artwork;
+  if (form !== "junction" || artwork.length > 0) return artwork;
   const box = visibleBoxOf(shape);
   const points = [{ x: box.x, y: box.y }, bottomRightOf(box)];
   const width = box.width + box.height === 0 ? dotSize : appearance.strokeWidth;

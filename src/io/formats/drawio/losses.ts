@@ -4,7 +4,9 @@ import { toExactColor } from "../drawing/exact-color.ts";
 import type { Loss } from "../drawing/losses.ts";
 import { isTilted } from "../drawing/rotation.ts";
 import { type Font, isSameFont } from "./html-to-text.ts";
+import { isLinkedImage } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
+import { findFigure } from "./shape-figures.ts";
 import { directionOf, isArrowhead, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
 
 interface ShownCell {
@@ -24,8 +26,12 @@ export const losses: readonly Loss<ShownCell>[] = [
   {
     noun: "icon",
     outcome: "not in Plimsoll's icon sets",
-    applies: ({ shape }) =>
-      shape?.form === "icon" && (shape.iconId ?? shape.image ?? shape.artwork) === undefined && !isPerson(shape),
+    applies: ({ cell, shape }) => shape?.form === "icon" && !isLinkedImage(cell.style) && !isKnown(cell, shape),
+  },
+  {
+    noun: "linked image",
+    outcome: "replaced with an icon, because Plimsoll doesn't download images",
+    applies: ({ cell, shape }) => shape !== undefined && isLinkedImage(cell.style),
   },
   {
     noun: "image",
@@ -96,20 +102,24 @@ export const losses: readonly Loss<ShownCell>[] = [
 /** Other fonts look like Plimsoll's. */
 const distinctFamilies = /courier|mono|console|times|georgia|garamond|comic|architects|hand|^serif/i;
 
-const isPerson = ({ appearance }: Shape): boolean => appearance?.shape === "person";
+const isTraced = ({ style }: Cell): boolean => findFigure(style, "body") !== undefined;
+
+function isKnown(cell: Cell, { iconId, image, appearance, parts }: Shape): boolean {
+  return (iconId ?? image ?? parts?.[0]?.iconId) !== undefined || appearance?.shape === "person" || isTraced(cell);
+}
 
 const isImage = ({ shape, style }: Cell): boolean => style.has("image") || shape.startsWith("mxgraph.");
 
 const isSymbol = (marker = "none"): boolean => marker !== "none" && marker !== "" && !isArrowhead(marker);
 
-function isSimplified({ shape: name, style }: Cell, { form }: Shape): boolean {
-  if (form === "junction") return name === "curlyBracket";
-  if (form === "note") return !name.startsWith("note");
-  return form === "box" && outlineOf(style) === undefined;
+function isSimplified(cell: Cell, { form }: Shape): boolean {
+  const isDrawn = isTraced(cell) || (outlineOf(cell.style) ?? findFigure(cell.style, "details")) !== undefined;
+  return (form === "box" || form === "note") && cell.record === undefined && !isDrawn;
 }
 
-function isTurned({ style }: Cell, { form }: Shape): boolean {
-  if (form === "text") return false;
+function isTurned(cell: Cell, { form, artwork }: Shape): boolean {
+  const { style } = cell;
+  if (form === "text" || (artwork !== undefined && isTraced(cell))) return false;
   const degrees = rotationOf(style);
   if (form !== "icon") return isTilted(degrees);
   const isFlipped = style.get("flipH") === "1" || style.get("flipV") === "1";

@@ -7,11 +7,11 @@ import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 import { sideAt, turnBox, turnPoint } from "../drawing/rotation.ts";
 import { textPadding } from "../drawing/text-offset.ts";
-import { findIconWords, findStencilIcon } from "./icon-words.ts";
+import { findIconWords } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { displayedText, isVertical, placeLabel, titleSizeOf } from "./place-label.ts";
+import { readArtwork } from "./read-artwork.ts";
 import { fontOf, readStyle, rotationOf } from "./style-table.ts";
-import { traceActor } from "./trace-actor.ts";
 
 function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form"] {
   if ("type" in asRecord(record)) return "note";
@@ -22,9 +22,10 @@ function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form
   if (style.has("grIcon") || shape.endsWith(".group") || /Boundary|Environment|DeploymentNode/.test(c4Type))
     return "frame";
   if (style.has("image") && shape !== "label") return "icon";
-  const isStencil = /^mxgraph\.(?!basic|flowchart|mockup|archimate|.*(?:[rR]ect|[gG]roup|\.box$|[cC]ontainer$))/.test(
-    shape,
-  );
+  const isStencil =
+    /^mxgraph\.(?!basic|flowchart|mockup|archimate|.*(?:\brect|Rect|(?<![a-z])group|Group|\.box$|[cC]ontainer$))/.test(
+      shape,
+    );
   if (isStencil || /[aA]ctor$/.test(shape)) return "icon";
   return label !== "" && shape !== "group" && (shape === "edgeLabel" || isUnpainted(style)) ? "text" : "box";
 }
@@ -50,7 +51,6 @@ export function readShape(cell: Cell, stored: Box): Shape {
   const isTrimmed = form === "text" && record === undefined;
   const { textOffset: _, ...unmovedStyle } = textStyle;
   const textBox = expandBox(letters, textPadding);
-  const isActor = cell.shape === "umlActor" && form === "icon";
   const link = parseLink(cell.link);
   const appearance: DrawnStyle = {
     ...readStyle(style),
@@ -60,7 +60,7 @@ export function readShape(cell: Cell, stored: Box): Shape {
     // The number of wrapped lines is only an estimate.
     ...(isTrimmed && !isWrapped && { verticalAlign: "middle" }),
   };
-  return {
+  const shape: Shape = {
     key,
     line,
     label,
@@ -75,12 +75,11 @@ export function readShape(cell: Cell, stored: Box): Shape {
     link,
     style: styleOf(cell, { size: { width: box.width, height: box.height }, ...definedFields({ link }) }),
     icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
-    iconId: isActor ? undefined : findStencilIcon(style),
-    artwork: isActor ? traceActor(key, box, appearance) : undefined,
     appearance,
     isInvisible: form === "box" && label === "" && (cell.shape === "edgeLabel" || isUnpainted(style)),
     isUnfilled: style.get("fillColor") === "none",
   };
+  return { ...shape, ...readArtwork(cell, stored, shape) };
 }
 
 /** Returns the fill if it isn't `fillColor`, which colors only a swimlane's title bar and nothing of a text. */

@@ -31,7 +31,8 @@ export const styleTable: StyleTable = {
 export const outlines: Readonly<Record<Shape, { readonly style: string; readonly names: RegExp }>> = {
   rectangle: {
     style: "shape=rectangle;perimeter=rectanglePerimeter;",
-    names: /^(?:|text|label|edgeLabel|group|swimlane|table|ext|html)$|[rR]ect|[gG]roup|\.(?:box|process|terminator)$/,
+    names:
+      /^(?:|text|label|edgeLabel|group|swimlane|table|ext|html)$|\brect|Rect|(?<![a-z])group|Group|\.(?:box|process|terminator)$/,
   },
   ellipse: { style: "shape=ellipse;perimeter=ellipsePerimeter;", names: /^ellipse$|\.(?:start_\d|on-page_reference)$/ },
   diamond: { style: "shape=rhombus;perimeter=rhombusPerimeter;", names: /^rhombus$|\.decision$/ },

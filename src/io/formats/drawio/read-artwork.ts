@@ -1,0 +1,109 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { findIconId } from "../../logos/find-icon-id.ts";
+import type { Shape, Stroke } from "../drawing/drawing.ts";
+import type { DrawnStyle } from "../drawing/drawn-style.ts";
+import { badges, findGlyph, glyphs } from "./glyphs.ts";
+import { findStencilIcon, isLinkedImage, stencilNameOf } from "./icon-words.ts";
+import type { Cell } from "./parse-cells.ts";
+import { findFigure } from "./shape-figures.ts";
+import { outlineOf } from "./style-table.ts";
+import { type Figure, fitFigure, placeFigure, rect, traceFigure } from "./trace-figure.ts";
+
+type Artwork = Pick<Shape, "iconId" | "artwork" | "parts">;
+
+/** The side of the icon in the corner of an AWS group, in pixels. */
+const groupIconSide = 25;
+/** A stencil with a longer side is a background, which a neutral glyph would clutter. */
+const maxGlyphSide = 200;
+
+const white = "#ffffff";
+const neutral = { fillColor: "#e8ecf0", strokeColor: "#4b5563" } as const;
+
+/**
+ * Returns what depicts a cell, besides its outline: an icon of Plimsoll's sets, or strokes.
+ * @param stored the cell's box before its rotation
+ */
+export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
+  const { key, style } = cell;
+  const { form, appearance = {} } = shape;
+  const iconId = findStencilIcon(style);
+  if (cell.record !== undefined || style.get("image")?.startsWith("data:")) return { iconId };
+  if (form === "frame" && style.has("grIcon") && iconId === undefined) return readGroupGlyph(cell, shape);
+  if (cell.shape.endsWith(".productIcon")) return readProductIcon(cell, shape, iconId);
+  if (!style.has("image") && outlineOf(style) !== undefined) return { iconId: iconId ?? findLabelIcon(shape) };
+
+  const trace = (part: "body" | "details"): readonly Stroke[] | undefined => {
+    const draw = findFigure(style, part);
+    return draw && traceFigure(key, placeFigure(draw, stored, style), appearance);
+  };
+  const body = trace("body");
+  if (body !== undefined) return { artwork: body };
+  const details = trace("details");
+  if (details !== undefined) return { parts: [partOf(shape, { artwork: details })] };
+  return iconId === undefined ? findStandIn(cell, shape) : { iconId };
+}
+
+function partOf({ key, line, box, fontSize }: Shape, fields: Partial<Shape>): Shape {
+  return { key: `${key}:details`, line, label: "", form: "icon", box, fontSize, ...fields };
+}
+
+function readGroupGlyph(cell: Cell, shape: Shape): Artwork {
+  const corner = { ...shape.box, width: groupIconSide, height: groupIconSide };
+  const glyph = findGlyph(stencilNameOf(cell.style), "anywhere") ?? glyphs.cube;
+  const artwork = traceGlyph(cell, glyph, corner, { fillColor: shape.appearance?.strokeColor ?? white });
+  return { parts: [partOf(shape, { artwork })] };
+}
+
+/** An AWS product icon is a card in the color of its border, with a square icon above its label. */
+function readProductIcon(cell: Cell, shape: Shape, iconId: string | undefined): Artwork {
+  const { x, y, width, height } = shape.box;
+  const paint = { fillColor: shape.appearance?.strokeColor ?? white, strokeColor: "none" };
+  const icon = partOf(shape, { box: { x, y, width, height: Math.min(width, height) }, iconId });
+  const standIn = iconId === undefined && findStandIn(cell, { ...shape, box: icon.box, labelSide: "bottom" });
+  return { artwork: traceFigure(cell.key, [rect(x, y, width, height)], paint), parts: [{ ...icon, ...standIn }] };
+}
+
+/** Returns a glyph or a logo for a stencil or an image that Plimsoll doesn't have. */
+function findStandIn(cell: Cell, shape: Shape): Artwork {
+  const { style, label } = cell;
+  const { form, box, appearance = {} } = shape;
+  const name = stencilNameOf(style);
+  if (form !== "icon") {
+    const isSymbol = form === "box" && /^mxgraph\.(?:basic|mockup)\./.test(cell.shape);
+    const symbol = isSymbol ? findGlyph(name, "whole") : undefined;
+    return { artwork: symbol && traceGlyph(cell, symbol, box, appearance) };
+  }
+  const named = findGlyph(name, "anywhere");
+  const labelIcon = named === undefined || isLinkedImage(style) ? findLabelIcon(shape) : undefined;
+  if (labelIcon !== undefined) return { iconId: labelIcon };
+  const hasTextInside = label !== "" && shape.labelSide === undefined;
+  if (named === undefined && (hasTextInside || Math.min(box.width, box.height) > maxGlyphSide)) return {};
+  const generic = isLinkedImage(style) ? glyphs.image : glyphs.cube;
+  const glyph = named ?? findGlyph(`${shape.icon} ${label}`, "anywhere") ?? generic;
+  return { artwork: traceGlyph(cell, glyph, box, style.has("image") ? neutral : appearance) };
+}
+
+function findLabelIcon({ form, label, appearance }: Shape): string | undefined {
+  return form === "icon" && appearance?.shape !== "person" ? (findIconId(label) ?? undefined) : undefined;
+}
+
+const isBlank = (color: string): boolean => color === "none" || color === white;
+
+function glyphColorsOf({ fillColor = "none", strokeColor = "none" }: DrawnStyle): DrawnStyle {
+  if (isBlank(fillColor) && isBlank(strokeColor)) return neutral;
+  // A stencil without a border is solid, with its details cut out.
+  return { fillColor, strokeColor: strokeColor === "none" ? white : strokeColor };
+}
+
+function traceGlyph({ key, shape }: Cell, glyph: Figure, box: Box, style: DrawnStyle): readonly Stroke[] {
+  const colors = glyphColorsOf(style);
+  const strokeWidth = Math.max(1, Math.min(box.width, box.height, 80) / 32);
+  // A dark screen would hide the text on it.
+  const symbol: Figure =
+    colors.strokeColor === white
+      ? glyph
+      : glyph.map((each) => (each.paint === "border" ? { ...each, paint: "fill" } : each));
+  const badge = badges.find(([pattern]) => pattern.test(shape))?.[1];
+  const figure = badge ? [badge, ...fitFigure(symbol, { x: 26, y: 26, width: 48, height: 48 })] : symbol;
+  return traceFigure(key, fitFigure(figure, box), { ...colors, strokeWidth });
+}
