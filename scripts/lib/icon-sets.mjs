@@ -56,14 +56,16 @@ function parseSvg(/** @type {string} */ svg, /** @type {string} */ id) {
   return { width: Number(width), height: Number(height), body: `<g${fill}>${body}</g>` };
 }
 
-/** Network resources and general symbols. The other resource icons are details of one service. */
+/** Network resources and general symbols. Of the details of one service, only `aws-resources.json` has some. */
 const awsResources = /^(?:AmazonVPC(?!Virtual)|ElasticLoadBalancing|AmazonEC2Instance$|(?!Amazon|AWS))/;
 
 /** @returns {Icon[]} */
 function listAwsIcons() {
+  const details = readJson("src/io/logos/aws-resources.json");
+  const isListed = (/** @type {string} */ name) => awsResources.test(name) || `aws:${name}` in details;
   return ["architecture-service", "architecture-group", "resource"].flatMap((section) => {
     const folder = `node_modules/aws-icons/icons/${section}`;
-    const names = listNames(folder, ".svg").filter((name) => section !== "resource" || awsResources.test(name));
+    const names = listNames(folder, ".svg").filter((name) => section !== "resource" || isListed(name));
     return names.flatMap((name) => {
       if (name.endsWith("Dark")) return [];
       const svg = readText(`${folder}/${name}.svg`);

@@ -3,6 +3,7 @@ import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
+import awsResources from "./aws-resources.json" with { type: "json" };
 import { callerRoles, everydayTitles, optionalSuffixes, otherNames } from "./icon-vocabulary.ts";
 import { iconTitles } from "./logo-index.ts";
 import logoProducts from "./logo-products.json" with { type: "json" };
@@ -62,6 +63,8 @@ function buildIndex() {
   const add = (id: string, rank: number, words: readonly string[]): void =>
     void appendTo(matches, words.join(""), { id, set: iconSetOf(id), rank, words });
   for (const [id, title] of iconTitles) {
+    // A name such as "S3 bucket" gets the icon of its service.
+    if (id in awsResources) continue;
     const set = iconSetOf(id);
     const words = tokensOf(title, set);
     add(id, ranks.title, words);

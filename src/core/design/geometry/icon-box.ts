@@ -50,10 +50,17 @@ export function iconBoxOf(node: DesignNode | undefined): Box | undefined {
   return node?.cardStyle === "icon" && node.collapsed !== true ? placeIcon(node) : undefined;
 }
 
+/** These vendors pad an icon to a square, but an imported box is only around the artwork. */
+function isCropped({ icon = "", fontSize }: DesignNode, { width, height }: Size): boolean {
+  const isOblong = Math.max(width, height) > 2 * Math.min(width, height);
+  return fontSize !== undefined && /^(?:aws|azure):/.test(icon) && !isOblong;
+}
+
 /** Positions an icon, relative to its node. It depends on neither the name nor the analysis, so lines stay in place. */
-export function placeIcon({ size = nodeSize, nameSide, image, description }: DesignNode): Box {
+export function placeIcon(node: DesignNode): Box {
+  const { size = nodeSize, nameSide, image, description } = node;
   const { width, height } = size;
-  if (nameSide !== undefined && image !== undefined) return { x: 0, y: 0, width, height };
+  if (nameSide !== undefined && (image !== undefined || isCropped(node, size))) return { x: 0, y: 0, width, height };
   const available = height - 2 * nameGap;
   const rest = available - descriptionHeightAt(description, width);
   const fitted = Math.min(width - 2 * nameGap, Math.max(available / 4, 0.58 * rest, rest - maxNameHeight));

@@ -48,7 +48,15 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   };
   const hasArtwork = whole.isIcon && (whole.iconId ?? whole.image) !== undefined;
   const body = strokes.length > 0 || shape.isInvisible === true || (isGroup && hasArtwork) ? onlyText : whole;
-  const extras = [...(isGroup && hasArtwork ? [{ ...whole, key: `${key}:icon`, text: "" }] : []), ...strokes, ...parts];
+  const icon: DrawnAppearance = { ...whole, key: `${key}:icon`, text: "", isIcon: true };
+  const isPlainFrame = shape.form === "frame" && whole.iconId !== undefined && !isGroup;
+  const extras = [
+    ...(isGroup && hasArtwork ? [icon] : []),
+    // Only a group shows an icon in its corner.
+    ...(isPlainFrame ? [{ ...icon, box: cornerIconBoxOf(shape.box), style: { fontSize: style.fontSize } }] : []),
+    ...strokes,
+    ...parts,
+  ];
   const { labelBox } = shape;
   const coversText = ({ box }: { readonly box: Box }): boolean =>
     labelBox === undefined || distanceBetween(box, labelBox) === 0;
@@ -58,6 +66,9 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   const ownText = { ...trimText(onlyText, shape.labelBox), key: `${key}:text` };
   return { appearance: { ...body, text: "" }, extras: [...extras, ownText] };
 }
+
+/** Returns the box of the icon in the corner of an AWS group. */
+export const cornerIconBoxOf = ({ x, y }: Box): Box => ({ x, y, width: 25, height: 25 });
 
 /** A text with its shape's whole box would take the clicks on that shape, and on its members. */
 function trimText(text: DrawnAppearance, letters: Box | undefined): DrawnAppearance {

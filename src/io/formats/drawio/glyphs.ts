@@ -13,8 +13,8 @@ const cube: Figure = [
 ];
 
 /**
- * Generic symbols, each 100 by 100 units. Every open line lies on a filled contour, so that a glyph works both as an
- * outline and as white lines on a solid color.
+ * Generic symbols, each 100 by 100 units. Unless a glyph is only for a badge, every open line lies on a filled
+ * contour, so that it works both as an outline and as white lines on a solid color.
  */
 export const glyphs = {
   person,
@@ -77,6 +77,16 @@ export const glyphs = {
     open([82, 66], [18, 66], [32, 52], [18, 66], [32, 80]),
   ],
   balancer: [tile, open([14, 50], [86, 50]), open([86, 22], [66, 22], [40, 50], [66, 78], [86, 78])],
+  tree: [
+    open([14, 70], [14, 50], [86, 50], [86, 70]),
+    open([50, 30], [50, 70]),
+    ...[rect(32, 0, 36, 30), ...[0, 37, 74].map((x) => rect(x, 70, 26, 26))].map(solid),
+  ],
+  cycle: [
+    open([68, 90], [30, 108, -2, 80, 2, 46], [8, -10, 88, -10, 84, 52]),
+    solid(closed([64, 48], [104, 48], [84, 74])),
+  ],
+  drive: [tile, oval(16, 10, 68, 62), solid(oval(44, 36, 12, 10)), open([22, 86], [44, 56])],
   queue: [0, 35, 70].map((x) => rect(x, 15, 30, 70, 4)),
   clock: [disk, open([50, 20], [50, 52], [72, 64])],
   chart: [rect(0, 55, 28, 45), rect(36, 0, 28, 100), rect(72, 30, 28, 70)],
@@ -90,8 +100,14 @@ export const glyphs = {
 /** The words that name each glyph. The first match wins, so "mail server" is a server. */
 const wordsByGlyph: Readonly<Partial<Record<keyof typeof glyphs, string>>> = {
   firewall: "firewall|waf|asa|pix",
-  balancer: "balancer|balancing|svc|ing|ingress|gateway|proxy",
-  database: "database|db|sql|datastore|disk|drive|volume|pvc?|vol|etcd|cache|bucket",
+  tree: "svc",
+  cycle: "deploy|hpa",
+  drive: "hard disk|hard drive|hdd|vhd",
+  lock: "lock|padlock|secure|security group|secret|ssl|vpn",
+  queue: "queue|topic|stream|mq",
+  cube: "pod|container|package|generic node|ds|rs",
+  balancer: "balancer|balancing|ing|ingress|gateway|proxy",
+  database: "database|db|sql|datastore|disk|drive|volume|pvc?|vol|etcd|sts|cache|memcache|bucket",
   server: "server|fileserver|host|mainframe|rack|storage|nas|supercomputer|vm|virtual machine|node|instance",
   people: "users|people|group|team|community|customers",
   person: "user|person|actor|man|woman|male|female|businessman|admin|administrator|customer|worker|suit|sa",
@@ -104,25 +120,22 @@ const wordsByGlyph: Readonly<Partial<Record<keyof typeof glyphs, string>>> = {
   envelope: "e?mail|envelope|message|letter",
   folder: "folder|directory",
   file: "file|document|doc|page|report|script|log|list|cm|certificate",
-  lock: "lock|padlock|secure|secret|ssl|vpn",
   key: "key|token|credential",
   shield: "shield|security|netpol",
   router: "router|modem|wireless|access point|wifi",
   switch: "switch|hub|bridge|network",
-  queue: "queue|topic|stream",
   clock: "clock|time|timer|schedule|scheduler|scheduled|cronjob",
-  gear: "gear|cog|setting|config|configuration|process|service|api|job",
+  gear: "gear|cog|setting|config|configuration|process|service|api|job|control plane|master|kubelet|sched",
   chart: "chart|graph|analytics|metric|dashboard|monitoring",
   printer: "printer|copier|fax|scanner",
   building: "building|office|house|home|factory|data center|business",
   pin: "location|zone|pin",
   image: "image|picture|photo|camera|video",
-  cube: "pod|container|package|box",
 };
 
 const patterns = Object.entries(wordsByGlyph).map(([name, words]) => ({
   glyph: glyphs[name as keyof typeof glyphs],
-  anywhere: new RegExp(`\\b(?:${words})s?\\b`, "i"),
+  anywhere: new RegExp(`\\b(?:${words})s?\\d?\\b`, "i"),
   whole: new RegExp(`^(?:${words})s?$`, "i"),
 }));
 
@@ -134,6 +147,7 @@ export function findGlyph(text: string, match: "whole" | "anywhere"): Figure | u
 /** The solid shapes that some libraries put behind every symbol. */
 export const badges: readonly (readonly [RegExp, Contour])[] = [
   [/kubernetes\.icon/, radial(unitBox, 7)],
+  [/^img\/lib\/ibm\//, disk],
   [/hexIcon$/, closed([25, 0], [75, 0], [100, 50], [75, 100], [25, 100], [0, 50])],
-  [/(?:resourceIcon|productIcon|\.group|cisco19\.rect)$/, rect(0, 0, 100, 100)],
+  [/(?:resourceIcon|productIcon|\.group(?:2|Center)?|cisco19\.rect)$/, rect(0, 0, 100, 100)],
 ];

@@ -1,8 +1,5 @@
 import type { PatternTable } from "../../import/collections.ts";
 import { matchRow } from "../../import/collections.ts";
-import { findIconId } from "../../logos/find-icon-id.ts";
-import { everydayTitles } from "../../logos/icon-vocabulary.ts";
-import { findGlyph } from "./glyphs.ts";
 import { type CellStyle, turnsOf } from "./style-table.ts";
 
 /**
@@ -90,68 +87,13 @@ const iconSets: PatternTable = [
 /** Sets of geometric shapes, whose IDs say nothing about a component. */
 const plainSets = /^mxgraph\.(?:basic|flowchart|arrows2?|mockup|infographic|bpmn|archimate3?)\./;
 
-/** Stencils whose names would find another icon or none, by library and name. */
-const iconsByStencil: ReadonlyMap<string, string> = new Map([
-  ["aws:traditional server", "aws:Server"],
-  ["aws:generic application", "aws:GenericApplication"],
-  ["aws:generic database", "aws:Database"],
-  ["aws:generic firewall", "aws:Firewall"],
-  ["aws:instance2", "aws:AmazonEC2Instance"],
-  ["aws:instance with cloudwatch", "aws:AmazonEC2Instance"],
-  ["aws:spot instance", "aws:AmazonEC2SpotInstance"],
-  ["aws:management console", "aws:AWSManagementConsole"],
-  ["gcp:google cloud platform", "logos:google-cloud"],
-]);
-
-export const isLinkedImage = (style: CellStyle): boolean => /^(?:https?:)?\/\//i.test(style.get("image") ?? "");
-
-/** Words of file names that are also a logo's title. */
-const fileWords = /^(?:icons?|logos?|images?|img|png|svg|thumb|color|full|small|large|light|dark|original|plain|\d+)$/;
-
-/** Returns the logo that the last two parts of a URL's path name. The host is usually only where the file is. */
-function findLinkedLogo(url: string): string | undefined {
-  const path = url
-    .slice(0, 2000)
-    .replace(/[?#].*/, "")
-    .split("/")
-    .slice(3);
-  for (const part of path.slice(-2).reverse()) {
-    const tokens =
-      part
-        .replace(/\.\w+$|%[\da-f]{2}/gi, " ")
-        .toLowerCase()
-        .match(/[a-z\d]+/g) ?? [];
-    const words = tokens.filter((word) => word.length > 1 && !fileWords.test(word));
-    const distinct = words.filter((word) => !everydayTitles.has(word));
-    const id = findIconId(words.join(" ")) ?? findIconId(distinct.join(" "), "tech");
-    if (id !== null) return id;
-  }
-  return undefined;
+/** Returns the short name of a vendor's library, such as "aws". */
+export function libraryOf(style: CellStyle): string | undefined {
+  return matchRow(iconSets, style.get("image") ?? style.get("shape") ?? style.get("") ?? "");
 }
 
-/** Returns Plimsoll's icon for a stencil, or for an image that's named after a product. */
-export function findStencilIcon(style: CellStyle): string | undefined {
-  // AWS's two kinds of subnet have one stencil, in green or in blue.
-  if (style.get("grIcon")?.endsWith(".group_security_group"))
-    return /^#(?:248814|7aa116)$/i.test(style.get("strokeColor") ?? "") ? "aws:Publicsubnet" : "aws:Privatesubnet";
-  const library = style.get("image") ?? style.get("shape") ?? "";
-  if (isLinkedImage(style)) return findLinkedLogo(library);
-  const words = findIconWords(style);
-  const set = (["aws", "azure", "gcp"] as const).find((each) => each === matchRow(iconSets, library));
-  const id = stencilNameOf(style);
-  const listed = iconsByStencil.get(`${set}:${id}`);
-  if (listed !== undefined || words === undefined) return listed;
-  const name = sourceOf(style)
-    .replace(/\.(?:svg|png)$/, "")
-    .replace(/^.*[./]/, "");
-  // Only these libraries have the same general symbols as Plimsoll's sets. Elsewhere, a product would pass for one.
-  const isSameSet = set === "aws" || library.includes("/azure2/");
-  if (!isSameSet && findGlyph(id, "whole") !== undefined) return undefined;
-  if (words === "server" || words === "device") return undefined;
-  return (set && findIconId(name, set)) ?? findIconId(words, set) ?? undefined;
-}
-
-function sourceOf(style: CellStyle): string {
+/** Returns the value that selects a cell's stencil or image. */
+export function sourceOf(style: CellStyle): string {
   const keys = ["resIcon", "grIcon", "prIcon", "image", "shape", ""];
   return keys.map((key) => style.get(key)).find((value) => value !== undefined) ?? "";
 }
@@ -173,12 +115,11 @@ export function stencilNameOf(style: CellStyle): string {
 /** Returns the words for what a cell's style depicts, or undefined for a plain shape or an embedded image. */
 export function findIconWords(style: CellStyle): string | undefined {
   const shape = style.get("shape") ?? style.get("") ?? "";
-  const image = style.get("image");
   const source = sourceOf(style);
   const id = stencilNameOf(style);
   // A cylinder on its side is a pipe.
   if (id === "cylinder" && turnsOf(style) % 2 === 1) return "queue";
-  const prefix = matchRow(iconSets, image ?? shape);
+  const prefix = libraryOf(style);
   const words = wordsById.get(`${prefix}:${id}`) ?? wordsById.get(id);
   if (words !== undefined || /^(?:cloud|lock)$|arrow|edge(?: double)?$/.test(id)) return words;
   if (plainSets.test(source)) return id === "database" ? id : undefined;

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
+import { drawShape } from "../drawing/draw-shape.ts";
 import type { Shape, Stroke } from "../drawing/drawing.ts";
 import { parsePages } from "./parse-pages.ts";
 import { readDrawing } from "./read-drawing.ts";
@@ -64,6 +65,31 @@ test("draws an AWS product icon above the label in its box", () => {
   expect(box.height).toBe(110);
   expect(parts).toMatchObject([{ iconId: "aws:AWSFargate", box: { y: 0, width: 80, height: 80 } }]);
   expect(warnings).toBe("");
+});
+
+test.each([
+  ["shape=mxgraph.aws4.bucket", "aws:AmazonSimpleStorageServiceBucket"],
+  ["shape=mxgraph.aws4.container_2", "aws:AmazonElasticContainerServiceContainer2"],
+  ["shape=mxgraph.aws4.rds_instance_alt", "aws:AmazonAuroraAmazonRDSInstance"],
+  ["shape=mxgraph.aws4.m5_instance", "aws:AmazonEC2Instance"],
+  ["shape=mxgraph.aws4.endpoints", "aws:AmazonVPCEndpoints"],
+  ["shape=mxgraph.azure.github_code", "logos:github-icon"],
+  ["image;image=img/lib/mscae/Docker.svg", "logos:docker-icon"],
+])("shows %s as %s", (style, iconId) => {
+  expect(read(`${style};${below}`).iconId).toBe(iconId);
+});
+
+test("centers the icon of an auto scaling group", () => {
+  const style = "shape=mxgraph.aws4.groupCenter;grIcon=mxgraph.aws4.group_auto_scaling_group;";
+  const { iconId, parts } = read(style, "Web", [0, 0, 305, 200]);
+  expect(iconId).toBeUndefined();
+  expect(parts).toMatchObject([{ iconId: "aws:AutoScalinggroup", box: { x: 140, y: 0 } }]);
+});
+
+test("keeps the corner icon of a frame that isn't a group", () => {
+  const shape = read("shape=mxgraph.aws4.group;grIcon=mxgraph.aws4.group_region;spacingLeft=30;", "", [0, 0, 300, 200]);
+  expect(drawShape(shape).extras).toMatchObject([{ iconId: "aws:Region", isIcon: true, box: { width: 25 } }]);
+  expect(drawShape(shape, true).extras).toEqual([]);
 });
 
 test("gives an availability zone a symbol in its corner", () => {

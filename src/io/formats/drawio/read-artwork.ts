@@ -1,9 +1,11 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
+import { cornerIconBoxOf } from "../drawing/draw-shape.ts";
 import type { Shape, Stroke } from "../drawing/drawing.ts";
 import type { DrawnStyle } from "../drawing/drawn-style.ts";
+import { findStencilIcon, isLinkedImage } from "./find-stencil-icon.ts";
 import { badges, findGlyph, glyphs } from "./glyphs.ts";
-import { findStencilIcon, isLinkedImage, stencilNameOf } from "./icon-words.ts";
+import { stencilNameOf } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { findFigure } from "./shape-figures.ts";
 import { outlineOf } from "./style-table.ts";
@@ -11,13 +13,13 @@ import { type Figure, fitFigure, placeFigure, rect, traceFigure } from "./trace-
 
 type Artwork = Pick<Shape, "iconId" | "artwork" | "parts">;
 
-/** The side of the icon in the corner of an AWS group, in pixels. */
-const groupIconSide = 25;
 /** A stencil with a longer side is a background, which a neutral glyph would clutter. */
 const maxGlyphSide = 200;
 
 const white = "#ffffff";
-const neutral = { fillColor: "#e8ecf0", strokeColor: "#4b5563" } as const;
+const neutral: DrawnStyle = { fillColor: "#e8ecf0", strokeColor: "#4b5563" };
+/** The images in draw.io's own libraries have no colors in their styles, and most are blue. */
+const libraryBlue: DrawnStyle = { fillColor: "#3b82d6" };
 
 /**
  * Returns what depicts a cell, besides its outline: an icon of Plimsoll's sets, or strokes.
@@ -28,7 +30,7 @@ export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
   const { form, appearance = {} } = shape;
   const iconId = findStencilIcon(style);
   if (cell.record !== undefined || style.get("image")?.startsWith("data:")) return { iconId };
-  if (form === "frame" && style.has("grIcon") && iconId === undefined) return readGroupGlyph(cell, shape);
+  if (form === "frame" && style.has("grIcon")) return readGroupIcon(cell, shape, iconId);
   if (cell.shape.endsWith(".productIcon")) return readProductIcon(cell, shape, iconId);
   if (!style.has("image") && outlineOf(style) !== undefined) return { iconId: iconId ?? findLabelIcon(shape) };
 
@@ -47,10 +49,14 @@ function partOf({ key, line, box, fontSize }: Shape, fields: Partial<Shape>): Sh
   return { key: `${key}:details`, line, label: "", form: "icon", box, fontSize, ...fields };
 }
 
-function readGroupGlyph(cell: Cell, shape: Shape): Artwork {
-  const corner = { ...shape.box, width: groupIconSide, height: groupIconSide };
+function readGroupIcon(cell: Cell, shape: Shape, iconId: string | undefined): Artwork {
+  const isCentered = cell.shape.endsWith(".groupCenter");
+  if (iconId !== undefined && !isCentered) return { iconId };
+  const corner = cornerIconBoxOf(shape.box);
+  const box = isCentered ? { ...corner, x: centerOf(shape.box).x - corner.width / 2 } : corner;
+  if (iconId !== undefined) return { parts: [partOf(shape, { box, iconId })] };
   const glyph = findGlyph(stencilNameOf(cell.style), "anywhere") ?? glyphs.cube;
-  const artwork = traceGlyph(cell, glyph, corner, { fillColor: shape.appearance?.strokeColor ?? white });
+  const artwork = traceGlyph(cell, glyph, box, { fillColor: shape.appearance?.strokeColor ?? white });
   return { parts: [partOf(shape, { artwork })] };
 }
 
@@ -80,7 +86,8 @@ function findStandIn(cell: Cell, shape: Shape): Artwork {
   if (named === undefined && (hasTextInside || Math.min(box.width, box.height) > maxGlyphSide)) return {};
   const generic = isLinkedImage(style) ? glyphs.image : glyphs.cube;
   const glyph = named ?? findGlyph(`${shape.icon} ${label}`, "anywhere") ?? generic;
-  return { artwork: traceGlyph(cell, glyph, box, style.has("image") ? neutral : appearance) };
+  const imageColors = isLinkedImage(style) ? neutral : libraryBlue;
+  return { artwork: traceGlyph(cell, glyph, box, style.has("image") ? imageColors : appearance) };
 }
 
 function findLabelIcon({ form, label, appearance }: Shape): string | undefined {
@@ -95,15 +102,15 @@ function glyphColorsOf({ fillColor = "none", strokeColor = "none" }: DrawnStyle)
   return { fillColor, strokeColor: strokeColor === "none" ? white : strokeColor };
 }
 
-function traceGlyph({ key, shape }: Cell, glyph: Figure, box: Box, style: DrawnStyle): readonly Stroke[] {
-  const colors = glyphColorsOf(style);
+function traceGlyph({ key, shape, style }: Cell, glyph: Figure, box: Box, paint: DrawnStyle): readonly Stroke[] {
+  const colors = glyphColorsOf(paint);
   const strokeWidth = Math.max(1, Math.min(box.width, box.height, 80) / 32);
   // A dark screen would hide the text on it.
   const symbol: Figure =
     colors.strokeColor === white
       ? glyph
       : glyph.map((each) => (each.paint === "border" ? { ...each, paint: "fill" } : each));
-  const badge = badges.find(([pattern]) => pattern.test(shape))?.[1];
+  const badge = badges.find(([pattern]) => pattern.test(style.get("image") ?? shape))?.[1];
   const figure = badge ? [badge, ...fitFigure(symbol, { x: 26, y: 26, width: 48, height: 48 })] : symbol;
   return traceFigure(key, fitFigure(figure, box), { ...colors, strokeWidth });
 }
