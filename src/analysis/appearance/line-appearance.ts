@@ -5,7 +5,8 @@ import { type CardDecorations, endBeforeCard, noDecorations } from "#src/core/de
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { endAtLabel } from "#src/core/design/geometry/icon-box.ts";
 import { lengthOf, type Polyline, startOf } from "#src/core/design/geometry/polyline.ts";
-import type { ExactStyle, Style, StyleValue } from "#src/core/design/style/style.ts";
+import type { ExactStroke } from "#src/core/design/style/exact-stroke.ts";
+import type { ExactStyle, LineStyle, Style, StyleValue } from "#src/core/design/style/style.ts";
 import type { EdgeState } from "./edge-appearance.ts";
 
 /** The name of a palette entry, or an exact color. See `resolveColor`. */
@@ -26,6 +27,10 @@ export interface LineAppearance {
   readonly isDouble: boolean;
   readonly heads: StyleValue<"heads">;
   readonly headShape: HeadShape;
+  /** If it's set, it's drawn instead of the width, dashes, and heads above. */
+  readonly exact?: ExactStroke | undefined;
+  /** True for an imported line that's in front of the components. */
+  readonly isInFront?: boolean;
 }
 
 const weights = { thin: arrowSize.line, medium: 2.25, thick: 3.75 } as const;
@@ -40,14 +45,18 @@ const trafficDashes: Readonly<Record<string, readonly number[]>> = { dashed: [8,
  * @param trafficWidth See `trafficWidths`. It replaces the line's own weight.
  */
 export function lineAppearance(
-  style: Style & ExactStyle,
+  style: Style & LineStyle,
   mode: StrokeStyle,
   state: EdgeState,
   trafficWidth?: number,
 ): LineAppearance {
-  // Every imported line has an exact color, mostly black, so that color yields to traffic and highlights.
+  // Every imported line has an exact color, mostly black, so its color and stroke yield to traffic and highlights.
   const { strokeColor: _, ...named } = style;
-  const plain = plainAppearance(trafficWidth || state === "highlighted" ? named : style, mode, state);
+  const plain: LineAppearance = {
+    ...plainAppearance(trafficWidth || state === "highlighted" ? named : style, mode, state),
+    ...(style.exactStroke && !trafficWidth && state === "normal" && { exact: style.exactStroke }),
+    ...(style.course?.layer === "front" && { isInFront: true }),
+  };
   if (trafficWidth === undefined || state === "down") return plain;
   if (trafficWidth === 0) return state === "normal" ? { ...plain, isFaded: true, width: weights.thin } : plain;
   return {

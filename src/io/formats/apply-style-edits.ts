@@ -4,6 +4,7 @@ import type { Annotation, Design, DesignNode } from "#src/core/design/document.t
 import { type Box, offsetBetween, type Size } from "#src/core/design/geometry/box.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { strokeKeys } from "#src/core/design/style/exact-stroke.ts";
 import { exactKeysOf, type StyledItem } from "#src/core/design/style/item-style.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -70,7 +71,8 @@ export function applyStyleEdits(design: Design, editsById: ReadonlyMap<unknown, 
     const styled = { ...withStyle(item, edits), ...exactEditsOf(item, edits) };
     if ("source" in item || "ends" in item) {
       const placement = Object.entries(edits).filter(([key]) => ["sourceSide", "targetSide", "labelAt"].includes(key));
-      return definedFields({ ...styled, ...Object.fromEntries(placement) }) as Item;
+      const exactStroke = strokeKeys.some((key) => key in edits) ? undefined : item.exactStroke;
+      return definedFields({ ...styled, exactStroke, ...Object.fromEntries(placement) }) as Item;
     }
     return definedFields({
       ...styled,

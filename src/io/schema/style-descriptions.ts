@@ -21,6 +21,13 @@ const boxKeys = {
   zIndex: "Stacking order of overlapping items. A higher number is in front.",
 };
 
+const arrowheadKeys = {
+  shape: "Symbol. A fork is a crow's foot.",
+  length: "Size along the line.",
+  width: "Size across the line.",
+  hollow: "If true, the symbol has no fill.",
+};
+
 const lineKeys = {
   line: "Shape of the line. Default: elbow for a connection, and straight for an arrow.",
   dash: "Dash pattern of the line or border. Default: by call mode for a connection, and dotted otherwise.",
@@ -39,6 +46,19 @@ const lineKeys = {
   "course.labelOffset": "Offset of the label from its point on the line.",
   "course.labelOffset.x": "Distance to the right.",
   "course.labelOffset.y": "Distance down.",
+  "course.layer": "Puts the line in front of the shapes that it crosses, or behind them.",
+  exactStroke: "Exact stroke from an imported drawing, in canvas units. It outranks weight, dash, and heads.",
+  "exactStroke.width": "Width of the line, or of a band's border.",
+  "exactStroke.cornerRadius": "Radius of the line's corners. Default: 12.",
+  "exactStroke.round": "If true, the line and its dashes have round ends.",
+  "exactStroke.dashes": "Lengths of dashes and gaps, in turn.",
+  "exactStroke.start": "Arrowhead at the start.",
+  ...describeKeys("exactStroke.start", arrowheadKeys),
+  "exactStroke.end": "Arrowhead at the end.",
+  ...describeKeys("exactStroke.end", arrowheadKeys),
+  "exactStroke.band": "Makes the line a block arrow or a double line.",
+  "exactStroke.band.width": "Distance between the two borders.",
+  "exactStroke.band.fillColor": "Color between the borders. Default: the canvas's.",
 };
 
 const drawnNameKeys = {

@@ -50,6 +50,7 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
       ? fitLabels(routes, shapes, obstacles, containers)
       : placeLabels(routes, shapes, obstacles, ifNoSpace === "move" ? "cover" : "leave-out", containers);
   const below: string[] = [];
+  const inFront: string[] = [];
   const above: string[] = [];
   const boxes = [...labels.values()].flatMap(labelBoxes);
   for (const drawn of edges.toSorted(ascending(({ line }) => lineLayer(line)))) {
@@ -58,7 +59,7 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
     if (route === undefined) continue;
     const points = visiblePoints(edge, route.points, cards, [edge.source, edge.target].map(decorationsOf));
     boxes.push(...points.map(pointBox));
-    below.push(marksToSvg(lineMarks({ ...route, points }, line, palette, 1 / zoom)));
+    (line.isInFront ? inFront : below).push(marksToSvg(lineMarks({ ...route, points }, line, palette, 1 / zoom)));
     if (label?.text && placement) {
       below.push(drawLeaderLine(placement, palette));
       above.push(drawLabel(drawn, label, placement, palette));
@@ -69,7 +70,7 @@ export function drawEdges(edges: readonly DrawnEdge[], context: EdgeContext): Dr
   const omittedLabels = edges.flatMap(({ edge: { id, source, target }, label }) =>
     label?.text && !label.isOptional && !labels.has(id) ? { source, target, label: label.text } : [],
   );
-  return { below, above, labels, boxes, omittedLabels };
+  return { below, above: [...inFront, ...above], labels, boxes, omittedLabels };
 }
 
 function drawLabel(

@@ -1,38 +1,48 @@
 import { arrowScalesAt, headLength, headPaths, strokeWidthAt } from "#src/core/design/geometry/arrow-heads.ts";
+import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
-import type { Polyline } from "#src/core/design/geometry/polyline.ts";
+import { fractionNear, lengthOf, type Polyline, pointAt, startOf } from "#src/core/design/geometry/polyline.ts";
 import { doubleLineWidth, type LineAppearance, shaftOf, tipsOf } from "../line-appearance.ts";
 import { type DiagramPalette, resolveColor } from "../palette.ts";
+import { exactStrokeMarks } from "./exact-stroke-marks.ts";
 import { type Mark, mark } from "./mark.ts";
 
 interface DrawnRoute extends Partial<Pick<EdgeRoute, "sharedEnd" | "branch">> {
   readonly points: Polyline;
+  /** The box of a label that interrupts the line. */
+  readonly gap?: Box | undefined;
 }
 
 /** Keep this in sync with `edge.module.css`. */
 const fadedOpacity = 0.45;
 
 /** The path starts at the trunk, so that overlapping dashes are in step. */
-export function linePath({ points, sharedEnd }: DrawnRoute, line: LineAppearance): string {
-  return roundedPath(fromSharedEnd(shaftOf(points, line), sharedEnd));
+export function linePath({ points, sharedEnd }: DrawnRoute, line: LineAppearance, toPath = roundedPath): string {
+  return toPath(fromSharedEnd(shaftOf(points, line), sharedEnd));
+}
+
+/** Returns the path from the start of a line to a box whose center is near it. */
+function pathUpTo(points: Polyline, box: Box, radius?: number): string {
+  const total = lengthOf(points);
+  let length = total * fractionNear(points, centerOf(box));
+  while (length > 0 && containsPoint(box, pointAt(points, length / total))) length -= 2;
+  return length > 0 ? roundedPath(startOf(points, length), radius) : "";
 }
 
 const round = (value: number): number => Math.round(value * 100) / 100;
 
 /** Draws a line and its arrowheads. No mode or state relies on color alone. */
-export function lineMarks(
-  route: DrawnRoute,
-  line: LineAppearance,
-  palette: DiagramPalette,
-  unitsPerPixel = 1,
-  path = linePath(route, line),
-): Mark[] {
-  const { points, branch = points } = route;
+export function lineMarks(route: DrawnRoute, line: LineAppearance, palette: DiagramPalette, unitsPerPixel = 1): Mark[] {
+  const { points, branch = points, gap } = route;
+  const toPath = (shaft: Polyline, radius?: number): string =>
+    gap ? pathUpTo(shaft, gap, radius) + pathUpTo(shaft.toReversed(), gap, radius) : roundedPath(shaft, radius);
   const scales = arrowScalesAt(unitsPerPixel);
   const width = strokeWidthAt(line.width, unitsPerPixel);
   const ink = resolveColor(line.ink, palette);
   const opacity = line.isFaded ? fadedOpacity : undefined;
+  if (line.exact) return [mark("g", { opacity }, ...exactStrokeMarks(points, line.exact, ink, palette, toPath))];
+  const path = linePath(route, line, toPath);
   const marks: Mark[] = [];
   const stroke = (color: string, strokeWidth: number, rest?: Mark["attributes"]) =>
     marks.push(mark("path", { d: path, fill: "none", stroke: color, strokeWidth, ...rest }));

@@ -4,6 +4,7 @@ import type { Annotation, Command, DesignNode, Table } from "../document.ts";
 import { stackOrderOf } from "../geometry/backdrops.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { canvasItem, canvasItems } from "../queries.ts";
+import { strokeKeys } from "../style/exact-stroke.ts";
 import { exactBoxKeys, overridingFields } from "../style/exact-style.ts";
 import {
   exactKeysOf,
@@ -42,6 +43,8 @@ export const setStyle: Command<SetStyleArgs> = (design, { ids, style, kinds }) =
       if (isOverridden(item, key) || (isChanged && key === "cardStyle")) styled = withoutOverride(styled, key);
       if (isChanged) styled = withField(styled, styleField(item, key) as keyof Item, value as Item[keyof Item]);
     }
+    const isRestroked = strokeKeys.some((key) => styleValueOf(styled, key) !== styleValueOf(item, key));
+    if (isRestroked) styled = copyFields({}, styled, ["exactStroke"]);
     const isReshaped = styleValueOf(styled, "line") !== styleValueOf(item, "line");
     return isReshaped ? withField(styled, "course" as keyof Item, undefined as Item[keyof Item]) : styled;
   }

@@ -224,7 +224,7 @@ export function roundedPath(points: readonly Position[], radius = 12): string {
     const corner = points[index];
     const after = points[index + 1];
     if (before === undefined || corner === undefined) continue;
-    if (after === undefined) {
+    if (after === undefined || radius === 0) {
       path += `L${text(corner.x)} ${text(corner.y)}`;
       continue;
     }

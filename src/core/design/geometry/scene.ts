@@ -54,7 +54,8 @@ function stacksLikeShape(annotation: Annotation): boolean {
 }
 
 export function annotationLayer(annotation: Annotation): number {
-  const { type } = annotation;
+  const { type, course } = annotation;
+  if (course?.layer === "back") return layers.image;
   const isImportedPiece = annotation.zIndex !== undefined && (type === "image" || type === "freehand");
   if (isImportedPiece || stacksLikeShape(annotation)) return layers.component;
   return layers[type === "frame" || type === "image" ? type : "note"];
@@ -103,7 +104,9 @@ export function sceneOf(design: Design, isContainer: IsContainer): Scene {
     const line = [points[0] ?? origin, points.at(-1) ?? origin] as const;
     return [{ annotation, box: boundingBoxOf(arrowBoxes(annotation, points)), line, points }];
   });
-  const lowBoxes = annotations.flatMap(({ annotation, box }) => (annotationLayer(annotation) < layers.note ? box : []));
+  const lowBoxes = annotations.flatMap(({ annotation, box, points }) =>
+    points === undefined && annotationLayer(annotation) < layers.note ? box : [],
+  );
   const backdrops = indexById(findBackdrops(shapes, [...allNodeBoxes.values(), ...lowBoxes]));
   return {
     design: whole,

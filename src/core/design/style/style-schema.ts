@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import { limits } from "../limits.ts";
 import { choice, coordinate, flag, integerIn, listOf, numberIn, ratio, recordOf } from "../schema-builders.ts";
+import { arrowheadShapes } from "./exact-stroke.ts";
 import { sides, styleValues, verticalAligns } from "./style.ts";
 
 export const colorField = v.exactOptional(choice(styleValues.color));
@@ -31,6 +32,27 @@ export const boxStyleFields = {
   zIndex: v.exactOptional(integerIn({ least: 0, most: 1_000_000 })),
 };
 
+const strokeLength = numberIn({ least: 0, most: 1000 });
+
+const arrowhead = v.exactOptional(
+  recordOf({
+    shape: choice(arrowheadShapes),
+    length: strokeLength,
+    width: strokeLength,
+    hollow: v.exactOptional(flag),
+  }),
+);
+
+const exactStroke = recordOf({
+  width: strokeLength,
+  cornerRadius: v.exactOptional(strokeLength),
+  round: v.exactOptional(flag),
+  dashes: v.exactOptional(listOf(strokeLength, 8)),
+  start: arrowhead,
+  end: arrowhead,
+  band: v.exactOptional(recordOf({ width: strokeLength, fillColor: exactColor })),
+});
+
 export const lineStyleFields = {
   heads: v.exactOptional(choice(styleValues.heads)),
   line: v.exactOptional(choice(styleValues.line)),
@@ -46,7 +68,9 @@ export const lineStyleFields = {
       points: v.pipe(listOf(coordinate, limits.pointNumbers), v.minLength(4, "at least two points")),
       span: recordOf({ x: coordinate, y: coordinate }),
       labelOffset: v.exactOptional(recordOf({ x: coordinate, y: coordinate })),
+      layer: v.exactOptional(choice(["front", "back"])),
     }),
   ),
+  exactStroke: v.exactOptional(exactStroke),
   ...exactFields,
 };

@@ -1,3 +1,5 @@
+import type { ExactStroke } from "./exact-stroke.ts";
+
 /** The values of each style property. A style changes only how an item looks, never a result. */
 export const styleValues = {
   color: ["grey", "red", "orange", "yellow", "green", "teal", "blue", "violet"],
@@ -102,6 +104,8 @@ export interface Course {
   readonly span: { readonly x: number; readonly y: number };
   /** Moves the label from its point on the line. */
   readonly labelOffset?: { readonly x: number; readonly y: number };
+  /** Puts the line in front of the shapes that it crosses, or behind them with its label. */
+  readonly layer?: "front" | "back";
 }
 
 /** How a connection or an arrow is drawn. */
@@ -114,6 +118,7 @@ export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | 
   /** The distance of a curve's middle from the straight line, in canvas units. Positive is to the right of travel. */
   readonly bend?: number;
   readonly course?: Course;
+  readonly exactStroke?: ExactStroke;
 }
 
 /** How a connection is drawn. */

@@ -1,6 +1,6 @@
 import { type CSSProperties, memo, useId, useLayoutEffect, useRef } from "react";
 import { type Ink, type LineAppearance, lineLayer, tipsOf } from "#src/analysis/appearance/line-appearance.ts";
-import { linePath } from "#src/analysis/appearance/marks/line-marks.ts";
+import { lineMarks, linePath } from "#src/analysis/appearance/marks/line-marks.ts";
 import { canvasPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
@@ -14,6 +14,7 @@ import {
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { styleValues } from "#src/core/design/style/style.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { Marks } from "../marks.tsx";
 import styles from "./edge.module.css";
 
 /** Prefers the design token of the same name, which follows forced colors. Only they define `--exact-ink`. */
@@ -99,14 +100,22 @@ export function EdgeHeads() {
 export const EdgeLine = memo(function EdgeLine({ route, points, line, isSelected, isDimmed }: EdgeLineProps) {
   const element = useRef<SVGPathElement>(null);
   const layer = isSelected ? 0 : isDimmed ? -1 : lineLayer(line);
+  const stacking = line.isInFront && !isSelected ? "front" : layer;
   // React Flow stacks one SVG element per edge. Changing an edge's `zIndex` prop would rerender the whole flow.
   useLayoutEffect(() => {
-    const svg = layer === 0 ? null : element.current?.ownerSVGElement;
-    svg?.setAttribute("data-layer", String(layer));
+    const svg = stacking === 0 ? null : element.current?.ownerSVGElement;
+    svg?.setAttribute("data-layer", String(stacking));
     return () => svg?.removeAttribute("data-layer");
-  }, [layer]);
+  }, [stacking]);
   const path = linePath({ ...route, points }, line);
   const ownMarker = useId();
+  if (line.exact) {
+    return (
+      <g ref={element}>
+        <Marks marks={lineMarks({ points }, { ...line, ink: inkValue(line.ink) }, canvasPalette)} />
+      </g>
+    );
+  }
   const hasExactInk = !inks.includes(line.ink);
   const marker = hasExactInk ? ownMarker : headId(line.headShape, line.ink);
   return (

@@ -11,6 +11,7 @@ import {
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
 import { fractionNear, type Polyline, pointAt, tangentAt } from "#src/core/design/geometry/polyline.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import type { ExactStroke } from "#src/core/design/style/exact-stroke.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { DrawnAppearance, DrawnLine, DrawnPath } from "../../import/original/drawn-items.ts";
@@ -66,6 +67,10 @@ function drawOtherText(other: LineText, key: string, corners: Polyline): DrawnAp
   return drawShape({ key, line: 0, form: "text", label: text, box, fontSize, appearance }).appearance;
 }
 
+function reverseStroke({ start, end, ...stroke }: ExactStroke): ExactStroke {
+  return { ...stroke, ...definedFields({ start: end, end: start }) };
+}
+
 /** Returns how a line looks, from its tail to its head, or nothing if one of its ends has no position. */
 export function drawLine(line: Line): (DrawnLine | DrawnAppearance)[] {
   const [own, ...others] = line.texts ?? [];
@@ -83,10 +88,11 @@ export function drawLine(line: Line): (DrawnLine | DrawnAppearance)[] {
   };
   const isBackward = start.hasArrowhead && !end.hasArrowhead;
   const geometry = isBackward ? { path: reversePath(path), course: course.toReversed() } : { path, course };
+  const stroke = isBackward ? line.stroke && reverseStroke(line.stroke) : line.stroke;
   const box = boundingBoxOf(course.map(pointBox));
   const labelOffset = own && labelOffsetOf(lettersOf(own, corners), pointAt(course, labelAt));
   return [
-    { type: "arrow", key, text, box, style: lineStyleOf(line), labelOffset, ...geometry },
+    { type: "arrow", key, text, box, style: lineStyleOf(line), labelOffset, stroke, ...geometry },
     ...others.map((other, index) => drawOtherText(other, `${key}:${index}`, corners)),
   ];
 }

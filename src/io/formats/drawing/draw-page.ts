@@ -4,6 +4,7 @@ import type { Decoration, DrawnAppearance, DrawnStroke } from "../../import/orig
 import { drawLine } from "./draw-line.ts";
 import { drawShape, drawStroke } from "./draw-shape.ts";
 import type { Drawing } from "./drawing.ts";
+import { indexLayers } from "./line-layers.ts";
 import { type Visual, wholeOf } from "./visual.ts";
 
 interface DrawnPage {
@@ -40,8 +41,10 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
     for (const extra of extras) decorations.push(inFront({ ...extra, parent, pieceOf }));
   }
   for (const stroke of drawing.strokes ?? []) decorations.push(inFront(drawStroke(stroke)));
+  const findLayer = indexLayers(drawing.shapes);
   for (const line of drawing.lines) {
-    for (const item of drawLine(line)) decorations.push(item.type === "arrow" ? item : inFront(item));
+    for (const item of drawLine(line))
+      decorations.push(item.type === "arrow" ? { ...item, layer: findLayer(line) } : inFront(item));
   }
   return { appearances, decorations };
 }

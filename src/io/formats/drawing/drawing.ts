@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
+import type { ExactStroke } from "#src/core/design/style/exact-stroke.ts";
 import type { Color, Side } from "#src/core/design/style/style.ts";
 import type { DrawnStyle } from "./drawn-style.ts";
 
@@ -94,6 +95,10 @@ export interface Line extends DrawnElement {
   /** True if a curve passes inside its corners, and not through them. */
   readonly cutsCorners?: boolean;
   readonly isDashed: boolean;
+  /** Its `start` and `end` are those of the line, whichever way that points. */
+  readonly stroke?: ExactStroke | undefined;
+  /** The number of shapes that are behind it. Default: all. */
+  readonly level?: number;
 }
 
 /** One page of a drawing tool's file, in back-to-front order. */

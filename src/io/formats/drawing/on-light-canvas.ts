@@ -1,6 +1,6 @@
 import { areaOf } from "#src/core/design/geometry/box.ts";
 import { ascending, definedFields, minOf } from "#src/core/util/collections.ts";
-import type { Drawing, Shape, Stroke } from "./drawing.ts";
+import type { Drawing, Line, Shape, Stroke } from "./drawing.ts";
 import type { DrawnStyle } from "./drawn-style.ts";
 import { invertLightness, isDark, toExactColor } from "./exact-color.ts";
 import { indexByBox } from "./geometry.ts";
@@ -29,9 +29,19 @@ export function onLightCanvas<Read extends Drawing>(drawing: Read, background: u
     ...drawing,
     shapes: drawing.shapes.map(invertShape),
     // A line that has the tool's default color is dark, whatever the page.
-    lines: drawing.lines.map((line) => (isDark(line.appearance?.strokeColor) ? line : invertColors(line))),
+    lines: drawing.lines.map((line) => (isDark(line.appearance?.strokeColor) ? line : invertLine(line))),
     strokes: drawing.strokes?.map(invertStroke) ?? [],
     warnings: [...(drawing.warnings ?? []), "The dark background is drawn light, with the colors adjusted to it."],
+  };
+}
+
+function invertLine(line: Line): Line {
+  const { stroke, texts } = line;
+  const band = stroke?.band?.fillColor && { ...stroke.band, fillColor: invertLightness(stroke.band.fillColor) };
+  return {
+    ...invertColors(line),
+    ...(band && { stroke: { ...stroke, band } }),
+    ...(texts && { texts: texts.map(invertColors) }),
   };
 }
 

@@ -7,7 +7,7 @@ import { isLinkedImage } from "./find-stencil-icon.ts";
 import { type Font, isSameFont } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
 import { findFigure } from "./shape-figures.ts";
-import { directionOf, isArrowhead, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
+import { directionOf, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
 
 interface ShownCell {
   readonly cell: Cell;
@@ -15,9 +15,6 @@ interface ShownCell {
   /** True for a label or a shape that's attached to a line. */
   readonly isOnLine: boolean;
 }
-
-/** A wider line looks thinner at the thickest weight that a design has. In pixels. */
-const maxLineWidth = 5;
 
 const fontsOf = ({ labelLines }: Cell): readonly Font[] => labelLines.flatMap(({ fonts }) => fonts);
 
@@ -55,13 +52,8 @@ export const losses: readonly Loss<ShownCell>[] = [
   },
   {
     noun: "line",
-    outcome: "drawn with plain ends",
+    outcome: "drawn with simpler ends",
     applies: ({ cell }) => cell.isEdge && ["startArrow", "endArrow"].some((end) => isSymbol(cell.style.get(end))),
-  },
-  {
-    noun: "line",
-    outcome: "drawn thinner",
-    applies: ({ cell }) => cell.isEdge && Number(cell.style.get("strokeWidth")) > maxLineWidth,
   },
   {
     noun: "line",
@@ -110,7 +102,7 @@ function isKnown(cell: Cell, { iconId, image, appearance, parts }: Shape): boole
 
 const isImage = ({ shape, style }: Cell): boolean => style.has("image") || shape.startsWith("mxgraph.");
 
-const isSymbol = (marker = "none"): boolean => marker !== "none" && marker !== "" && !isArrowhead(marker);
+const isSymbol = (marker = ""): boolean => /^(?:ER(?:mand|zero|oneTo)|cross|box|circlePlus|halfCircle)/.test(marker);
 
 function isSimplified(cell: Cell, { form }: Shape): boolean {
   const isDrawn = isTraced(cell) || (outlineOf(cell.style) ?? findFigure(cell.style, "details")) !== undefined;

@@ -37,7 +37,9 @@ export function readDrawing(page: Page): DrawioDrawing {
   const boundKeys = new Set(lines.flatMap(({ start, end }) => [start.key, end.key]));
   const cellsByWhole = groupBy(visible, (cell) => placements.get(cell)?.whole);
   const shapes = new Map<Cell, Shape>();
+  const levels = new Map<string, number>();
   for (const cell of visible) {
+    levels.set(cell.key, shapes.size);
     const placement = placements.get(cell);
     if (!cell.isVertex || isLineLabel(cell, byKey) || placement?.whole !== cell) continue;
     const isFree = !boundKeys.has(cell.key);
@@ -57,7 +59,7 @@ export function readDrawing(page: Page): DrawioDrawing {
   const [root] = byKey.values();
   const drawing: DrawioDrawing = {
     shapes: withTranslucentBehind([...shapes.values()], new Set(translucent.map(({ key }) => key))),
-    lines,
+    lines: lines.map((line) => ({ ...line, level: levels.get(line.key) ?? shapes.size })),
     warnings: describeLosses(losses, shown),
     rest: root?.record,
     hiddenLayers: [...byKey.values()]

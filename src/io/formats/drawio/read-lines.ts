@@ -22,6 +22,7 @@ import { childrenOf } from "./parse-pages.ts";
 import { findPoint, type Placements, pointOf } from "./place-cells.ts";
 import { displayedText, fontStyleOf, placeLabel } from "./place-label.ts";
 import { styleOf } from "./read-shape.ts";
+import { markerOf, readBlockArrowStroke, readStroke } from "./read-stroke.ts";
 import { routeLine } from "./route-line.ts";
 import { type CellStyle, directionOf, isArrowhead, outlineOf, readStyle, rotationOf } from "./style-table.ts";
 import { pointToward, type Terminal } from "./terminal.ts";
@@ -65,15 +66,22 @@ export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells
     ...(record === undefined && labels.length > 0 && { texts: unique([main, ...labels]).map(readLineText) }),
     record,
     style: isC4 ? undefined : styleOf(cell, placement),
-    appearance: { ...readStyle(style, true), ...placement, ...definedFields({ fontSize, textColor }) },
-    start: { key: start.key, point: start.point, hasArrowhead: isArrowhead(style.get("startArrow") ?? "none") },
-    end: { key: end.key, point: end.point, hasArrowhead: isArrowhead(style.get("endArrow") ?? "classic") },
+    appearance: { ...readStyle(asDisplayed(style), true), ...placement, ...definedFields({ fontSize, textColor }) },
+    start: { key: start.key, point: start.point, hasArrowhead: isArrowhead(markerOf(style, "start")) },
+    end: { key: end.key, point: end.point, hasArrowhead: isArrowhead(markerOf(style, "end")) },
     waypoints,
     corners,
     cutsCorners: true,
+    stroke: readStroke(style),
     // Every C4 relationship is dashed.
     isDashed: style.get("dashed") === "1" && !isC4,
   };
+}
+
+/** Sets the properties that others imply, such as a link's lack of markers. */
+function asDisplayed(style: CellStyle): CellStyle {
+  const displayed = new Map(style).set("startArrow", markerOf(style, "start")).set("endArrow", markerOf(style, "end"));
+  return style.get("flowAnimation") === "1" ? displayed.set("dashed", "1") : displayed;
 }
 
 const fractionOf = ({ geometry }: Cell): number => clamp((pointOf(geometry).x + 1) / 2, 0, 1);
@@ -169,7 +177,7 @@ function anchorOn(box: Box, shapeStyle: CellStyle, anchor: (name: string) => str
 export const isBlockArrow = ({ shape }: Cell): boolean =>
   /^(?:singleArrow|doubleArrow|mxgraph\.arrows2\.(?:arrow|twoWayArrow))$/.test(shape);
 
-/** Reads a shape that depicts an arrow as a thick line. */
+/** Reads a shape that depicts an arrow as a line. */
 export function readBlockArrow(cell: Cell, box: Box): Line {
   const { key, line, label, style, shape } = cell;
   const center = centerOf(box);
@@ -194,6 +202,7 @@ export function readBlockArrow(cell: Cell, box: Box): Line {
     end: { key: undefined, point: corners[1], hasArrowhead: true },
     waypoints: [],
     corners,
+    stroke: readBlockArrowStroke(cell, turnBox(box, direction), start.hasArrowhead),
     isDashed: false,
   };
 }

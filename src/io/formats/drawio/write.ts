@@ -19,6 +19,7 @@ import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
 import { toNoteHtml } from "./note-html.ts";
 import { baseSpacing } from "./place-label.ts";
+import { toStrokeStyle } from "./read-stroke.ts";
 import { outlines, parseStyle, readStyle, styleTable } from "./style-table.ts";
 
 const styles: Readonly<Record<ExportShape["form"], string>> = {
@@ -193,7 +194,8 @@ function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
   const { key, label, record, source, target, strokeStyle, points } = arrow;
   const [first, last] = [points[0], points.at(-1)];
   const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));
-  const style = `rounded=${Number(arrow.style.line === "elbow")};labelBackgroundColor=#ffffff;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle({ ...arrow.style, noWrap: arrow.style.fontSize !== undefined })}`;
+  const exact = arrow.style.exactStroke && toStrokeStyle(arrow.style.exactStroke);
+  const style = `rounded=${Number(arrow.style.line === "elbow")};labelBackgroundColor=#ffffff;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle({ ...arrow.style, noWrap: arrow.style.fontSize !== undefined }, exact)}`;
   const waypoints = points.slice(1, -1).map(({ x, y }) => `<mxPoint x="${num(x)}" y="${num(y)}"/>`);
   const ends = Object.entries({ sourcePoint: first, targetPoint: last }).map(
     ([name, point]) => point && `<mxPoint x="${point.x}" y="${point.y}" as="${name}"/>`,

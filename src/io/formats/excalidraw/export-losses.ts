@@ -22,6 +22,11 @@ const losses: readonly Loss<ExportedItem>[] = [
     applies: ({ item }) => ("bold" in item && item.bold === true) || hasMarkdownStyles(item),
   },
   {
+    noun: "wide line",
+    outcome: "exported as a single line",
+    applies: ({ item }) => "exactStroke" in item && item.exactStroke?.band !== undefined,
+  },
+  {
     noun: "replication line",
     outcome: "exported as one thick line",
     applies: ({ item, design }) =>

@@ -1,9 +1,9 @@
-import { asList } from "../../import/json-source.ts";
+import { asList, asString } from "../../import/json-source.ts";
 import { toCoordinate } from "../drawing/drawing.ts";
 import type { Loss } from "../drawing/losses.ts";
 import { isTilted, quarterTurnsOf, toTextAngle } from "../drawing/rotation.ts";
 import type { Element } from "./parse-elements.ts";
-import { isArrowhead, isHatched } from "./style-table.ts";
+import { isHatched } from "./style-table.ts";
 
 /** Helvetica, Nunito, and Liberation Sans, which look like Plimsoll's font. */
 const plainFonts: readonly unknown[] = [undefined, 2, 6, 9];
@@ -44,8 +44,9 @@ export const losses: readonly Loss<Element>[] = [
   },
   {
     noun: "line",
-    outcome: "drawn with plain ends",
-    applies: ({ fields }) => [fields["startArrowhead"], fields["endArrowhead"]].some((end) => end && !isArrowhead(end)),
+    outcome: "drawn with simpler ends",
+    applies: ({ fields }) =>
+      [fields["startArrowhead"], fields["endArrowhead"]].some((end) => /_(?:or|exactly)_/.test(asString(end))),
   },
   {
     noun: "label",

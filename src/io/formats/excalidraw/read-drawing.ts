@@ -10,6 +10,7 @@ import { isPiece } from "../exported-piece.ts";
 import { findIcons, readIcon } from "./library-icons.ts";
 import { losses } from "./losses.ts";
 import { customDataOf, type Element, type Scene } from "./parse-elements.ts";
+import { readLineStroke } from "./read-line-stroke.ts";
 import { readShape, readStroke } from "./read-shape.ts";
 import { fillOpacityOf, isArrowhead, readStyle, toolDefaults } from "./style-table.ts";
 
@@ -44,7 +45,8 @@ export function readDrawing({ elements: all, background }: Scene): Drawing {
     const shape = readShape(element);
     if (shape !== undefined) shapes.push(shape);
     else if (element.type === "freedraw") strokes.push(readStroke(element));
-    else if (element.type === "arrow" || element.type === "line") lines.push(readLine(element, byKey, resolve));
+    else if (element.type === "arrow" || element.type === "line")
+      lines.push({ ...readLine(element, byKey, resolve), level: shapes.length });
   }
   const translucent = elements.filter(({ fields }) => fillOpacityOf(fields) < 1);
   const warnings = describeLosses(
@@ -121,6 +123,7 @@ function readLine(
     end: { key: resolve(ends[1]), point: points.at(-1), hasArrowhead: isArrowhead(endArrowhead) },
     waypoints: points.slice(1, -1),
     corners: points,
+    stroke: readLineStroke(element),
     isDashed: strokeStyle === "dashed" || strokeStyle === "dotted",
   };
 }

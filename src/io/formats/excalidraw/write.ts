@@ -13,6 +13,7 @@ import { type ExportShape, fillOf } from "../export-shapes.ts";
 import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
 import { buildExactTexts, buildTexts, element, toPaint } from "./build-texts.ts";
+import { toStrokeFields } from "./read-line-stroke.ts";
 import { readStyle, styleTable } from "./style-table.ts";
 
 /**
@@ -154,6 +155,7 @@ function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: BoxesById): 
     endBinding: bindingOf(target, points.at(-1) ?? start),
     startArrowhead: null,
     ...toNative(styleTable, style),
+    ...(style.exactStroke && toStrokeFields(style.exactStroke)),
     boundElements: texts.map(({ id, type }) => ({ id, type })),
   };
   const plimsoll = { ...record, exportedStyle: { ...readStyle(arrowElement, texts[0]), ...sidesOf(arrow, boxes) } };

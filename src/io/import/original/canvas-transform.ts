@@ -4,8 +4,9 @@ import { type Box, bottomRightOf, boxBetween, rightOf, zeroPoint } from "#src/co
 import { textSizes } from "#src/core/design/geometry/layout-text.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { columnGap } from "#src/core/design/node-sizes.ts";
+import type { Arrowhead, ExactStroke } from "#src/core/design/style/exact-stroke.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Decoration, DrawnBoxStyle } from "./drawn-items.ts";
 
 /** Rounds to a fraction that adds and subtracts without error. */
@@ -47,6 +48,21 @@ export class CanvasTransform {
   box(box: Box): Box {
     const { x, y, width, height } = boxBetween(this.point(box), this.point(bottomRightOf(box)));
     return { x, y, width: Math.max(1, width), height: Math.max(1, height) };
+  }
+
+  stroke({ width, cornerRadius, round, dashes, start, end, band }: ExactStroke): ExactStroke {
+    const scaled = (length: number): number => clamp(roundToDigits(length * this.#scale, 3), 0, maxLength);
+    const scaleHead = (head: Arrowhead | undefined): Arrowhead | undefined =>
+      head && { ...head, length: scaled(head.length), width: scaled(head.width) };
+    const optional = definedFields({
+      cornerRadius: cornerRadius && scaled(cornerRadius),
+      round,
+      dashes: dashes?.map(scaled),
+      start: scaleHead(start),
+      end: scaleHead(end),
+      band: band && { ...band, width: scaled(band.width) },
+    });
+    return { width: scaled(width), ...optional };
   }
 
   style<Drawn extends DrawnBoxStyle>(style: Drawn): Drawn {

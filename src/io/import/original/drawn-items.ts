@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import type { ExactBoxStyle, ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
+import type { ExactStroke } from "#src/core/design/style/exact-stroke.ts";
+import type { Course, ExactBoxStyle, ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
 
 /** All lengths in this file are in the original's own absolute coordinates. */
 interface DrawnItem {
@@ -62,6 +63,8 @@ export interface DrawnLine extends DrawnItem {
   readonly course: readonly Position[];
   /** Moves the label from its point on the line. */
   readonly labelOffset?: Position | undefined;
+  readonly stroke?: ExactStroke | undefined;
+  readonly layer?: Course["layer"];
 }
 
 /** An item of a drawing that isn't a component or a group. */

@@ -3,6 +3,7 @@ import type { ArrowEnd, Design, DesignEdge, Position } from "#src/core/design/do
 import { type Box, offsetBetween, pointBox } from "#src/core/design/geometry/box.ts";
 import { toCourse } from "#src/core/design/geometry/course.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import type { LineStyle } from "#src/core/design/style/style.ts";
 import { definedFields, nonEmpty } from "#src/core/util/collections.ts";
 import type { CanvasTransform } from "./canvas-transform.ts";
 import type { DrawnLine } from "./drawn-items.ts";
@@ -45,14 +46,16 @@ export function alongLine(plain: DesignEdge, line: DrawnLine, design: Design, pl
     ...pins,
     ...definedFields({ groupEnds, labelAt: path.labelAt }),
     ...(name !== undefined && name !== text && { drawnName: { name, text } }),
-    course: toCourse(
-      line.course.map((point) => canvas.point(point)),
-      source,
-      target,
-      canvas.offset(line.labelOffset),
-    ),
+    ...exactFieldsOf(line, source, target, canvas),
   };
   return edge.line === "elbow" ? omit(edge, "line") : edge;
+}
+
+function exactFieldsOf(line: DrawnLine, source: Box, target: Box, canvas: CanvasTransform): LineStyle {
+  const { stroke, layer } = line;
+  const points = line.course.map((point) => canvas.point(point));
+  const course = toCourse(points, source, target, canvas.offset(line.labelOffset));
+  return { course: { ...course, ...definedFields({ layer }) }, ...(stroke && { exactStroke: canvas.stroke(stroke) }) };
 }
 
 /** The free ends are relative to the corner of the line's box. */
@@ -77,6 +80,6 @@ export function toArrowAnnotation(line: DrawnLine, { canvas, ids, boxes }: Place
     ...definedFields({ colour }),
     ...directStyleOf({ ...path, points: path.points.map((point) => canvas.point(point)) }),
     ends: [tail.end, head.end],
-    course: toCourse(course, tail.box, head.box, canvas.offset(line.labelOffset)),
+    ...exactFieldsOf(line, tail.box, head.box, canvas),
   };
 }

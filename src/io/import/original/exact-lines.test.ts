@@ -1,0 +1,72 @@
+import { describe, expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { setStyle } from "#src/core/design/commands/style-commands.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { required } from "#src/core/util/required.ts";
+import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
+import { importText } from "#tests/support/io/import-text.ts";
+import { writeDrawio } from "../../formats/drawio/write.ts";
+import { renderSvg } from "../../svg/render-svg.ts";
+
+/** At this size, the import doesn't scale. */
+const font = "fontSize=16;";
+const ends = [mxVertex("api", "API", [0, 0, 100, 60], font), mxVertex("db", "Postgres", [400, 0, 100, 60], font)];
+
+const designOf = (...cells: string[]): Design => importText("shop.drawio", mxModel([...ends, ...cells])).design;
+const edgeOf = ({ edges }: Design): DesignEdge => required([...edges.values()][0], "a connection");
+const svgOf = (design: Design): string =>
+  renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch: true });
+
+describe("strokes", () => {
+  const classic = { shape: "notched", length: 7, width: 7 };
+  const plain = { width: 1, cornerRadius: 10 };
+
+  test.each([
+    ["rounded=0", { width: 1, cornerRadius: 0, end: classic }],
+    ["strokeWidth=8;dashed=1;endArrow=none", { ...plain, width: 8, dashes: [24, 24] }],
+    ["flowAnimation=1", { ...plain, dashes: [8, 8], end: classic }],
+    ["shape=link", { ...plain, band: { width: 4 } }],
+    [
+      "shape=flexArrow;fillColor=#dae8fc",
+      { ...plain, band: { width: 10, fillColor: "#dae8fc" }, end: { shape: "triangle", length: 19, width: 30 } },
+    ],
+    [
+      "startArrow=classic;endArrow=oval;endFill=0",
+      { ...plain, start: { shape: "circle", length: 6, width: 6, hollow: true }, end: classic },
+    ],
+  ])("keeps the stroke of a line with the style “%s”", (style, stroke) => {
+    expect(edgeOf(designOf(mxEdge("call", "api", "db", style))).exactStroke).toEqual(stroke);
+  });
+
+  test("draws a link without arrowheads, even with traffic", () => {
+    expect(edgeOf(designOf(mxEdge("call", "api", "db", "shape=link"))).heads).toBe("none");
+  });
+
+  test("draws and exports the exact width until the weight changes", () => {
+    const design = designOf(mxEdge("call", "api", "db", "strokeWidth=9"));
+    expect(svgOf(design)).toContain('stroke-width="9"');
+    expect(writeDrawio({ design, report: null })).toContain("strokeWidth=9;");
+    const thin = setStyle(design, { ids: [edgeOf(design).id], style: { weight: "thin" }, kinds: kindDirectory });
+    expect(thin.ok && svgOf(thin.value)).not.toContain('stroke-width="9"');
+  });
+
+  test("shrinks an Excalidraw arrowhead to half of a short segment", () => {
+    const elements = [{ id: "arrow", type: "arrow", x: 0, y: 0, width: 20, height: 0, strokeStyle: "dashed" }];
+    const { annotations } = importText("a.excalidraw", JSON.stringify({ type: "excalidraw", elements })).design;
+    expect([...annotations.values()]).toMatchObject([
+      { exactStroke: { width: 2.5, dashes: [8, 10], end: { shape: "open", length: 10 } } },
+    ]);
+  });
+});
+
+describe("stacking order", () => {
+  const line = mxEdge("call", "api", "db", "strokeColor=#123456");
+  const cover = mxVertex("cover", "", [200, 0, 100, 60], "fillColor=#abcdef");
+  const isLineInFront = (design: Design): boolean =>
+    svgOf(design).indexOf("#123456") > svgOf(design).indexOf("#abcdef");
+
+  test("keeps a line in front of an earlier shape, and behind a later one", () => {
+    expect(isLineInFront(designOf(cover, line))).toBe(true);
+    expect(isLineInFront(designOf(line, cover))).toBe(false);
+  });
+});
