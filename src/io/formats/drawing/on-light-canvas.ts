@@ -1,4 +1,5 @@
 import { areaOf } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { ascending, definedFields, minOf } from "#src/core/util/collections.ts";
 import type { Drawing, Line, Shape, Stroke } from "./drawing.ts";
 import type { DrawnStyle } from "./drawn-style.ts";
@@ -18,7 +19,7 @@ export function withTranslucentBehind(shapes: readonly Shape[], translucentKeys:
 
 /** A design's colors are those of the light theme, so a drawing on a dark page gets the opposite lightness. */
 export function onLightCanvas<Read extends Drawing>(drawing: Read, background: unknown): Read {
-  if (!isDark(toExactColor(background))) return drawing;
+  if (!isDark(toExactColor(background)) && !hasWhiteInk(drawing)) return drawing;
   const invertStroke = (stroke: Stroke): Stroke => invertColors(stroke);
   const invertShape = (shape: Shape): Shape => ({
     ...invertColors(shape),
@@ -33,6 +34,21 @@ export function onLightCanvas<Read extends Drawing>(drawing: Read, background: u
     strokes: drawing.strokes?.map(invertStroke) ?? [],
     warnings: [...(drawing.warnings ?? []), "The dark background is drawn light, with the colors adjusted to it."],
   };
+}
+
+/** A transparent drawing for a dark site has white lines and text. */
+function hasWhiteInk({ shapes, lines }: Drawing): boolean {
+  const captions = shapes.filter(({ label, form, labelSide }) => label !== "" && (form === "text" || labelSide));
+  const inks = [
+    ...lines.map(({ appearance }) => appearance?.strokeColor),
+    ...captions.map(({ appearance }) => appearance?.textColor),
+  ];
+  const whiteCount = inks.filter((ink) => /^#(?:f.){3}$/.test(ink ?? "")).length;
+  // A dark shape can be the background instead.
+  const { width, height } = boundingBoxOf(shapes.map(({ box }) => box));
+  const isBackground = ({ box, appearance }: Shape): boolean =>
+    areaOf(box) > (width * height) / 4 && isDark(appearance?.fillColor);
+  return lines.length > 0 && whiteCount > 0.75 * inks.length && !shapes.some(isBackground);
 }
 
 function invertLine(line: Line): Line {
