@@ -10,7 +10,7 @@ import {
 } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
-import { shownName } from "#src/core/design/names.ts";
+import { drawnStepOf, shownName } from "#src/core/design/names.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { edgeStepNumbers } from "./drawn-steps.ts";
@@ -52,8 +52,9 @@ export function edgeLabel(
 ): EdgeLabel | null {
   const { merged, isSketch, rate, minScale, minStepScale = minScale } = options;
   const label = merged ? mergedEdgeLabel(merged, isSketch) : edgeTextOf(design, edge, report, options).label;
-  const name = shownName(edge);
-  const text = joinNonEmpty([rate, label === edge.name ? name : label], ", ");
+  const stepText = drawnStepOf(edge);
+  const name = stepText ?? shownName(edge);
+  const text = joinNonEmpty([rate, stepText, label === edge.name ? name : label], ", ");
   const step = stepOfEdges(design, merged ?? [edge]);
   if (text + step === "") return null;
   // An exact size applies to the author's text, and not to what the analysis adds.
@@ -71,10 +72,12 @@ export function edgeLabel(
   };
 }
 
-/** Returns the step numbers on a line, or an empty string. */
+/** Returns the step numbers on a line's disc, or an empty string. */
 export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): string {
   const numbers = edgeStepNumbers(design, catalog);
-  return numbers.size === 0 ? "" : joinNonEmpty(unique(edges.map(({ id }) => numbers.get(id))), ", ");
+  if (numbers.size === 0) return "";
+  const discs = edges.map((edge) => drawnStepOf(edge) === undefined && numbers.get(edge.id));
+  return joinNonEmpty(unique(discs), ", ");
 }
 
 export function edgeLabelShapes(label: EdgeLabel): readonly LabelShape[] {

@@ -16,6 +16,15 @@ export function shownName({ name, drawnName }: Pick<DesignNode, "name" | "drawnN
   return drawnName !== undefined && drawnName.name === name ? drawnName.text : name;
 }
 
+/** An imported step keeps its author's text, such as "(2)", instead of a disc, until it's renumbered or named. */
+export function drawnStepOf({
+  name,
+  steps,
+  drawnName,
+}: Pick<DesignEdge, "name" | "steps" | "drawnName">): string | undefined {
+  return name === undefined && drawnName?.name === steps?.join() ? drawnName?.text : undefined;
+}
+
 /** Returns a node's name, or its ID if it has no name. */
 export function nodeName({ nodes }: Pick<Design, "nodes">, id: string): string {
   const zone = nodes.has(id) ? null : parseZoneId(id);

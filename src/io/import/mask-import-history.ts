@@ -1,5 +1,6 @@
 import { mapRecords, omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
+import { drawnStepOf } from "#src/core/design/names.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { filterKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -40,7 +41,8 @@ export function unmaskFacts(facts: Settings, declared: Settings): Settings {
 
 function withoutOldName<Item extends DesignNode | DesignEdge>(item: Item): Item {
   const { drawnName, name } = item;
-  return drawnName === undefined || drawnName.name === name ? item : (omit(item, "drawnName") as Item);
+  const isShown = drawnName?.name === name || drawnStepOf(item) !== undefined;
+  return drawnName === undefined || isShown ? item : (omit(item, "drawnName") as Item);
 }
 
 function maskRecord<Item extends DesignNode | DesignEdge>(item: Item, keys: ReadonlySet<unknown>): Item {

@@ -8,6 +8,7 @@ import type { DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelScaleOf, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
+import { shownName } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { type JourneyRate, showsRate } from "#src/editor/shared/journeys/journey-rates.ts";
@@ -95,10 +96,14 @@ export function StepDisc({ edge, route, step, isDimmed, isSelected, children }: 
 
 /** A connection's label, as `syncEdgeLabels` wrapped and placed it. */
 export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
-  const { edge, text, edges, hover, isAlert, isDimmed } = props;
+  const { edge, edges, hover, isAlert, isDimmed } = props;
   const { id } = edge;
+  const isOnlyName = props.text === (edge.name ?? "");
+  // An imported drawing can show the name as a separate text.
+  const text = isOnlyName && shownName(edge) === "" ? "" : props.text;
   const placement = useCanvas((state) => shownLabel(state, id));
-  const isExpanded = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
+  const isActive = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
+  const isExpanded = isActive && !(placement?.shape.isExact && isOnlyName && edges.length === 0);
   const isSingle = edges.length === 1 && edges[0]?.id === id;
   const rate = useCanvas(({ journeyRates }) => (isSingle ? journeyRates.get(id) : undefined));
   const pill = isExpanded || rate?.isLabeled ? rate : undefined;

@@ -38,14 +38,14 @@ export function alongLine(plain: DesignEdge, line: DrawnLine, design: Design, pl
   const isDirect = endIds.includes(sourceId) && endIds.includes(targetId);
   // These route the line once one of its ends has moved.
   const pins = isDirect ? followPath(endIds[0] === sourceId ? path : reversePath(path), source, target) : {};
-  const { name } = plain;
-  const text = plain.steps === undefined ? toLongText(line.text) : "";
+  const name = plain.name ?? plain.steps?.join();
+  const text = toLongText(line.text);
   const edge: DesignEdge = {
     ...plain,
     ...canvas.style(line.style),
     ...pins,
     ...definedFields({ groupEnds, labelAt: path.labelAt }),
-    ...(name !== undefined && name !== text && { drawnName: { name, text } }),
+    ...(name !== undefined && plain.name !== text && { drawnName: { name, text } }),
     ...exactFieldsOf(line, source, target, canvas),
   };
   return edge.line === "elbow" ? omit(edge, "line") : edge;
