@@ -7,6 +7,7 @@ import { EdgePlanner } from "../text-syntax/edge-planner.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { type BuiltNode, type Layer, toLabel, warnIfShortened } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
+import type { ImportedConnection } from "./imported-graph.ts";
 import { type Link, orientConnections, toLinks } from "./orient-connections.ts";
 import { parseOrigin } from "./provenance.ts";
 
@@ -15,13 +16,14 @@ import { parseOrigin } from "./provenance.ts";
  * @param journeyIds the ID of each of the graph's journeys, by key
  */
 export function buildEdges(
-  { graph: { connections }, current, rows }: Layer,
+  { graph: { connections, decorations }, current, rows }: Layer,
   nodes: ReadonlyMap<string, BuiltNode>,
   journeyIds: ReadonlyMap<string, string>,
   draft: Draft,
 ): ReadonlyMap<string, Link> {
   const importedKeys = new Set([...current.edges.values()].map((edge) => parseOrigin(edge)?.key));
-  const kept = toLinks(connections, nodes).filter((link) => isKept(link, importedKeys.has(link.connection.key), rows));
+  const offered = decorations === undefined ? connections : connections.map(skipIfUndrawn);
+  const kept = toLinks(offered, nodes).filter((link) => isKept(link, importedKeys.has(link.connection.key), rows));
   const links = orientConnections(kept, nodes, rows);
   const endsOf = ({ source, target }: Link) => ({ source: source.node.id, target: target.node.id });
   const calls = () => links.filter(({ connection }) => connection.isDisplayOnly !== true).map(endsOf);
@@ -54,6 +56,12 @@ export function buildEdges(
   rows.hasTooManyEdges ||= planner.isTruncated;
   planner.finish();
   return sources;
+}
+
+/** A drawing gets no line that its author didn't draw, unless the user asks for it. */
+function skipIfUndrawn(connection: ImportedConnection): ImportedConnection {
+  const { lineKey, guess } = connection;
+  return lineKey === undefined && guess !== undefined ? { ...connection, skipped: guess } : connection;
 }
 
 function isKept({ connection, source, target }: Link, wasIncluded: boolean, rows: ImportRows): boolean {

@@ -86,7 +86,7 @@ function buildView(design: Design): CollapsedView {
     else {
       // Display-only connections carry no traffic, so they don't merge with calls.
       const isAsDrawn = ![edge.source, edge.target].some((end) => shownAs.has(end));
-      const name = isAsDrawn ? (edge.name ?? "") : "";
+      const name = isAsDrawn ? `${edge.name ?? ""} ${edge.course?.points}` : "";
       const ends = `${source} ${target} ${edge.drawnOnly === true} ${name}`;
       const id = getOrCreate(drawnByEnds, ends, () => edge.id);
       shownAs.set(edge.id, id);

@@ -1,6 +1,6 @@
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { indexNeighbors } from "../../import/find-islands.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions, attachFarCaptions } from "./attach-captions.ts";
@@ -79,6 +79,7 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     text.role = "decoration";
   }
 
+  markBlankEnds(visuals, wires);
   const links = traceLinks(wires);
   const traced = new Set(links.map(({ wire }) => wire));
   const looseWires = wires.filter((wire) => {
@@ -97,6 +98,19 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     links,
     looseWires,
   };
+}
+
+/** A shape that shows nothing only holds the ends of lines. A blank box that one loose line nears isn't its target. */
+function markBlankEnds(visuals: readonly Visual[], wires: readonly Wire[]): void {
+  const wholes = new Set(visuals.map(({ pieceOf }) => pieceOf));
+  const ends = wires.flatMap(({ source, target }) => [source, target]);
+  for (const [visual, [end, ...others]] of groupBy(ends, wholeAt)) {
+    if (visual === undefined || !isDrawn(visual, "component") || wholes.has(visual)) continue;
+    if (visual.label !== "" || visual.icon !== undefined || visual.children.length > 0) continue;
+    const { form, isInvisible, image, artwork } = visual.shape;
+    if ((image ?? artwork) !== undefined || form === "icon") continue;
+    if (form === "text" || isInvisible || (end?.isSnapped && others.length === 0)) visual.role = "junction";
+  }
 }
 
 function findNeighbors(wires: readonly Wire[]): Map<Visual, Set<Visual>> {

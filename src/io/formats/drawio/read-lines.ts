@@ -9,6 +9,7 @@ import {
   translate,
   zeroPoint,
 } from "#src/core/design/geometry/box.ts";
+import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { type Side, sides } from "#src/core/design/style/style.ts";
 import { definedFields, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -30,10 +31,15 @@ import { pointToward, type Terminal } from "./terminal.ts";
 export interface PlacedCells {
   readonly byKey: ReadonlyMap<string, Cell>;
   readonly placements: Placements;
+  /** How many lines end on the one that's being read, in a chain. */
+  readonly depth?: number;
 }
 
 export const isLineLabel = (cell: Cell, byKey: PlacedCells["byKey"]): boolean =>
   cell.isVertex && byKey.get(cell.parent)?.isEdge === true;
+
+/** Lines can end on each other in a cycle. */
+const maxLineDepth = 2;
 
 /** @param labels the line's own text and the labels that are attached to it, except empty ones */
 export function readLine(cell: Cell, labels: readonly Cell[], cells: PlacedCells): Line {
@@ -116,9 +122,10 @@ function readEnd(line: Cell, end: "source" | "target", cells: PlacedCells, canBe
   const bound = cells.byKey.get(line[end] ?? "");
   const { whole, box } = cells.placements.get(bound) ?? {};
   const key = whole !== undefined && isLineLabel(whole, cells.byKey) ? whole.parent : whole?.key;
-  if (bound === undefined || box === undefined || whole?.isVertex !== true) {
+  if (bound === undefined || box === undefined || whole?.isVertex !== true || isLineLabel(whole, cells.byKey)) {
     const loose = findPoint(line, `${end}Point`);
-    const point = loose && translate(loose, cells.placements.get(line)?.box ?? zeroPoint);
+    const stored = loose && translate(loose, cells.placements.get(line)?.box ?? zeroPoint);
+    const point = (bound && pointOnLine(bound, cells)) ?? stored;
     return { key, point, terminal: point && { box: pointBox(point), fixed: point } };
   }
   const prefix = end === "source" ? "exit" : "entry";
@@ -135,6 +142,17 @@ function readEnd(line: Cell, end: "source" | "target", cells: PlacedCells, canBe
   const side = sideAt(point, turnBox(box, rotationOf(bound.style)));
   const fixed = anchor("Perimeter") === "0" || side === undefined ? point : pointToward(terminal, point);
   return { key, point, side, terminal: { ...terminal, fixed } };
+}
+
+/** A line that's attached to another ends at its middle, or at one of its labels. */
+function pointOnLine(bound: Cell, cells: PlacedCells): Position | undefined {
+  const { byKey, depth = 0 } = cells;
+  const other = bound.isEdge ? bound : byKey.get(bound.parent);
+  if (other?.isEdge !== true || depth >= maxLineDepth) return undefined;
+  const { corners } = readLine(other, [], { ...cells, depth: depth + 1 });
+  if (corners.length === 0) return undefined;
+  if (bound.isEdge) return pointAt(corners, 0.5);
+  return translate(pointAt(corners, fractionOf(bound)), findPoint(bound, "offset") ?? zeroPoint);
 }
 
 /** Lines end at a shape's perimeter, which is its box unless its style names another. */

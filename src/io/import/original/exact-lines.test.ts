@@ -1,11 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { required } from "#src/core/util/required.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { importText } from "#tests/support/io/import-text.ts";
+import { isDark } from "../../formats/drawing/exact-color.ts";
 import { writeDrawio } from "../../formats/drawio/write.ts";
+import { printOutgoingDesign } from "../../outgoing-design.ts";
 import { renderSvg } from "../../svg/render-svg.ts";
 
 /** At this size, the import doesn't scale. */
@@ -50,12 +54,55 @@ describe("strokes", () => {
     expect(thin.ok && svgOf(thin.value)).not.toContain('stroke-width="9"');
   });
 
+  test("darkens white lines that have no dark shape behind them", () => {
+    const line = mxEdge("call", "api", "db", "strokeColor=#ffffff");
+    const page = mxVertex("page", "", [-50, -50, 600, 200], "fillColor=#111111");
+    expect(isDark(edgeOf(designOf(line)).strokeColor)).toBe(true);
+    expect(edgeOf(designOf(page, line)).strokeColor).toBe("#ffffff");
+  });
+
   test("shrinks an Excalidraw arrowhead to half of a short segment", () => {
     const elements = [{ id: "arrow", type: "arrow", x: 0, y: 0, width: 20, height: 0, strokeStyle: "dashed" }];
     const { annotations } = importText("a.excalidraw", JSON.stringify({ type: "excalidraw", elements })).design;
     expect([...annotations.values()]).toMatchObject([
       { exactStroke: { width: 2.5, dashes: [8, 10], end: { shape: "open", length: 10 } } },
     ]);
+  });
+});
+
+describe("additions", () => {
+  test("shows a step as its author wrote it, even in a shared design", () => {
+    const design = designOf(mxEdge("call", "api", "db", "", "(2)"));
+    expect(edgeOf(design).steps).toEqual([2]);
+    expect(svgOf(design)).toContain(">(2)<");
+    expect(svgOf(design)).not.toContain(">2<");
+    expect(printOutgoingDesign(design)).toContain('"(2)"');
+  });
+
+  test("offers a connection to a data store that touches a service, but doesn't draw it", () => {
+    const store = mxVertex("store", "", [20, 65, 40, 40], "shape=cylinder3");
+    const { design, preview } = importText("shop.drawio", mxModel([...ends, store, mxEdge("call", "api", "db")]));
+    expect(design.edges.size).toBe(1);
+    expect(preview.skipped).toContainEqual(expect.objectContaining({ title: "Calls from API to Database" }));
+  });
+
+  test("ends a line at the middle of the line that it's attached to", () => {
+    const worker = mxVertex("worker", "Worker", [200, 200, 100, 60], font);
+    const design = designOf(worker, mxEdge("call", "api", "db"), mxEdge("branch", "worker", "call"));
+    const routes = routeScene(sceneOf(design, kindDirectory.isContainer), catalog);
+    expect([...routes.values()].map(({ points }) => Math.round(points.at(-1)?.x ?? 0))).toEqual([400, 250]);
+  });
+
+  test.each([
+    ["nothing", [], [50, 300] as const],
+    ["a deleted shape", [], "deleted"],
+    ["an empty text", [mxVertex("end", "", [0, 300], "text")], "end"],
+    ["an invisible box", [mxVertex("end", "", [0, 300], "fillColor=none;strokeColor=none")], "end"],
+    ["an empty group", [mxVertex("end", "", [0, 300], "group")], "end"],
+    ["an unlabeled box that it only nears", [mxVertex("end", "", [0, 300])], [50, 280] as const],
+  ])("adds no component for an arrow to %s", (_, cells, target) => {
+    const { nodes } = designOf(...cells, mxEdge("call", "api", "db"), mxEdge("loose", "api", target));
+    expect([...nodes.values()].map(({ name }) => name)).toEqual(["API", "Postgres"]);
   });
 });
 
