@@ -1,7 +1,7 @@
 import { type DesignImage, readImageHeader } from "#src/core/design/image-header.ts";
 import { checkImageLimits, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { ImportedGraph } from "../imported-graph.ts";
 
@@ -26,6 +26,19 @@ export function toDesignImage(data: string): DesignImage | null {
 const minRedrawnBytes = 5_000;
 const minRedrawnSide = 256;
 
+/** Returns the smallest images, for as long as each takes only its share of the bytes that are left for `count`. */
+function keepWithinLimit(images: readonly DesignImage[], count: number): readonly DesignImage[] {
+  const kept: DesignImage[] = [];
+  let available: number = limits.imagesBytes;
+  for (const image of images.toSorted(ascending(({ data }) => data.length))) {
+    const bytes = totalImageBytes([image]);
+    if (bytes > available / (count - kept.length)) break;
+    kept.push(image);
+    available -= bytes;
+  }
+  return kept;
+}
+
 /** Returns at most as many images as a design can have. */
 export function findImagesToRedraw({ components, decorations = [] }: ImportedGraph): readonly ImageToRedraw[] {
   const items = [
@@ -33,12 +46,14 @@ export function findImagesToRedraw({ components, decorations = [] }: ImportedGra
     ...decorations.flatMap((each) => (each.type === "image" ? each : [])),
   ];
   const usesByImage = [...groupBy(items, ({ image }) => image)];
+  const storable = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
+  const kept = keepWithinLimit(storable, usesByImage.filter(([data]) => data !== undefined).length);
+  const keptData = new Set(kept.map(({ data }) => data));
   const found = usesByImage.flatMap(([data, uses]) => {
-    if (data === undefined || toDesignImage(data) !== null) return [];
+    if (data === undefined || keptData.has(data)) return [];
     const drawnSide = maxOf(uses, ({ box }) => Math.max(box.width, box.height), 0);
     return { data, side: clamp(Math.round(2 * drawnSide), minRedrawnSide, limits.imageSide) };
   });
-  const kept = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
   const redrawn = found.slice(0, limits.images);
   const share = Math.floor((limits.imagesBytes - totalImageBytes(kept)) / redrawn.length);
   return redrawn.map((image) => ({ ...image, maxBytes: clamp(share, minRedrawnBytes, limits.imageBytes) }));
