@@ -131,7 +131,8 @@ function appearanceOf(node: DesignNode, box: Box, drawn: DrawnCard, design: Desi
   const shown = container?.shape ?? node;
   const name = node.nameSide === "none" ? "" : (shownName(node) ?? "");
   const exportedText: ShownText = { name, ...definedFields({ description: node.description }) };
-  const defaults = { shape, align: "center", verticalAlign: "middle", cornerRadius: 4, strokeWidth: 1.5 } as const;
+  const cornerRadius = shape === "cylinder" ? 0 : 4;
+  const defaults = { shape, align: "center", verticalAlign: "middle", cornerRadius, strokeWidth: 1.5 } as const;
   return {
     label: joinNonEmpty([name, node.description], "\n"),
     record: { exportedText },

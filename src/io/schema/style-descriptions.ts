@@ -17,7 +17,7 @@ const boxKeys = {
   "textOffset.y": "Distance down.",
   fillColor: 'Exact color of the fill in the light theme, or "none".',
   strokeWidth: "Width of the border, in canvas units.",
-  cornerRadius: "Radius of a rectangle's corners, in canvas units.",
+  cornerRadius: "Radius of a rectangle's corners, or vertical radius of a cylinder's cap, in canvas units.",
   zIndex: "Stacking order of overlapping items. A higher number is in front.",
 };
 

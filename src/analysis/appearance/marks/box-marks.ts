@@ -108,7 +108,7 @@ function outlineMark(node: DesignNode, box: Box, paint: Mark["attributes"]): Mar
   if (shape === "rectangle") return mark("rect", { ...box, rx, ...paint });
   const { x, y } = centerOf(box);
   if (shape === "ellipse") return mark("ellipse", { cx: x, cy: y, rx: box.width / 2, ry: box.height / 2, ...paint });
-  return mark("g", paint, ...outlinePaths(shape, box).map((d) => mark("path", { d })));
+  return mark("g", paint, ...outlinePaths(shape, box, node.cornerRadius).map((d) => mark("path", { d })));
 }
 
 /** Draws a shape's outline, and then its text. */

@@ -24,8 +24,8 @@ function oval(left: number, right: number, bottom: number): Contour {
   ];
 }
 
-function cylinder({ width, height }: Box): readonly Contour[] {
-  const cap = Math.min(1 / 6, width / height / 7);
+function cylinder({ width, height }: Box, capRadius: number): readonly Contour[] {
+  const cap = capRadius > 0 ? Math.min(1 / 2, capRadius / height) : Math.min(1 / 6, width / height / 7);
   const body = [
     [0, cap],
     [1, cap],
@@ -67,8 +67,8 @@ const fixedContours = {
 /** The shapes that SVG has no element for. */
 type PathShape = Exclude<Shape, "rectangle" | "ellipse">;
 
-function contoursOf(shape: PathShape, box: Box): readonly Contour[] {
-  if (shape === "cylinder") return cylinder(box);
+function contoursOf(shape: PathShape, box: Box, capRadius: number): readonly Contour[] {
+  if (shape === "cylinder") return cylinder(box, capRadius);
   return shape === "person" ? person(box) : [parseContour(fixedContours[shape])];
 }
 
@@ -80,13 +80,13 @@ function pointsOf(step: Step, { x, y, width, height }: Box): readonly Position[]
 }
 
 /** Returns the SVG path data of each of a shape's contours, from back to front. */
-export function outlinePaths(shape: PathShape, box: Box): readonly string[] {
+export function outlinePaths(shape: PathShape, box: Box, capRadius = 0): readonly string[] {
   const formatStep = (step: Step, index: number): string => {
     const command = step.length > 2 ? "C" : "L";
     const points = pointsOf(step, box).map(({ x, y }) => `${Number(x.toFixed(2))} ${Number(y.toFixed(2))}`);
     return (index === 0 ? "M" : command) + points.join(" ");
   };
-  return contoursOf(shape, box).map((contour) => `${contour.map(formatStep).join("")}Z`);
+  return contoursOf(shape, box, capRadius).map((contour) => `${contour.map(formatStep).join("")}Z`);
 }
 
 const curveSamples = 16;
@@ -122,8 +122,8 @@ function isInPolygon(polygon: readonly Position[], { x, y }: Position): boolean 
 }
 
 /** Approximates a shape's paths with straight sides, from back to front. */
-export function outlinePolygons(shape: PathShape, box: Box): readonly (readonly Position[])[] {
-  return contoursOf(shape, box).map((contour) => toPolygon(contour, box));
+export function outlinePolygons(shape: PathShape, box: Box, capRadius = 0): readonly (readonly Position[])[] {
+  return contoursOf(shape, box, capRadius).map((contour) => toPolygon(contour, box));
 }
 
 /** Returns a test for whether a point is inside a shape. */

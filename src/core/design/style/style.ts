@@ -84,7 +84,7 @@ export interface ExactBoxStyle extends ExactStyle {
   readonly fillColor?: string;
   /** The width of the border, in canvas units. */
   readonly strokeWidth?: number;
-  /** The radius of a rectangle's corners, in canvas units. */
+  /** The radius of a rectangle's corners, or the vertical radius of a cylinder's cap, in canvas units. */
   readonly cornerRadius?: number;
   /** The place in the drawing's back-to-front order. Nodes and annotations share one sequence. */
   readonly zIndex?: number;

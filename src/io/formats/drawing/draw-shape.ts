@@ -47,7 +47,8 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
     image: undefined,
   };
   const hasArtwork = whole.isIcon && (whole.iconId ?? whole.image) !== undefined;
-  const body = strokes.length > 0 || shape.isInvisible === true || (isGroup && hasArtwork) ? onlyText : whole;
+  const hasOwnBody = strokes.length === 0 && shape.artwork === undefined && shape.isInvisible !== true;
+  const body = hasOwnBody && !(isGroup && hasArtwork) ? whole : onlyText;
   const icon: DrawnAppearance = { ...whole, key: `${key}:icon`, text: "", isIcon: true };
   const isPlainFrame = shape.form === "frame" && whole.iconId !== undefined && !isGroup;
   const extras = [

@@ -25,7 +25,7 @@ function curveInside(corners: Polyline): Polyline {
 }
 
 /** Returns the Catmull-Rom spline through some points. */
-function curveThrough(points: Polyline): Polyline {
+export function curveThrough(points: Polyline): Polyline {
   const pieces = points.slice(1).flatMap((to, index) => {
     const from = points[index] ?? to;
     const controls = [points[index - 1] ?? from, from, to, points[index + 2] ?? to];

@@ -34,6 +34,17 @@ test("puts the lid of a sideways cylinder at its end", () => {
   expect(boundsOf(read("shape=cylinder3;size=10;direction=south;").artwork?.slice(1))).toEqual([100, 0, 20, 60]);
 });
 
+test("keeps the depth of a cylinder's cap, and the rings of a data store", () => {
+  expect(read("shape=cylinder3;size=8;").appearance).toMatchObject({ shape: "cylinder", cornerRadius: 8 });
+  expect(read("shape=datastore;").parts?.[0]?.artwork).toHaveLength(2);
+});
+
+test("traces a tilted rectangle, without a warning", () => {
+  const { artwork, warnings } = read("rotation=45;", "", [0, 0, 100, 100]);
+  expect(boundsOf(artwork)).toEqual([-21, -21, 141, 141]);
+  expect(warnings).toBe("");
+});
+
 test("draws the bars of a process on its rectangle", () => {
   const { artwork, parts } = read("shape=process;");
   expect(artwork).toBeUndefined();

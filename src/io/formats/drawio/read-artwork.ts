@@ -3,12 +3,13 @@ import { findIconId } from "../../logos/find-icon-id.ts";
 import { cornerIconBoxOf } from "../drawing/draw-shape.ts";
 import type { Shape, Stroke } from "../drawing/drawing.ts";
 import type { DrawnStyle } from "../drawing/drawn-style.ts";
+import { isTilted } from "../drawing/rotation.ts";
 import { findStencilIcon, isLinkedImage } from "./find-stencil-icon.ts";
 import { badges, findGlyph, glyphs } from "./glyphs.ts";
 import { stencilNameOf } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { findFigure } from "./shape-figures.ts";
-import { outlineOf } from "./style-table.ts";
+import { outlineOf, rotationOf } from "./style-table.ts";
 import { type Figure, fitFigure, placeFigure, rect, traceFigure } from "./trace-figure.ts";
 
 type Artwork = Pick<Shape, "iconId" | "artwork" | "parts">;
@@ -32,16 +33,18 @@ export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
   if (cell.record !== undefined || style.get("image")?.startsWith("data:")) return { iconId };
   if (form === "frame" && style.has("grIcon")) return readGroupIcon(cell, shape, iconId);
   if (cell.shape.endsWith(".productIcon")) return readProductIcon(cell, shape, iconId);
-  if (!style.has("image") && outlineOf(style) !== undefined) return { iconId: iconId ?? findLabelIcon(shape) };
 
   const trace = (part: "body" | "details"): readonly Stroke[] | undefined => {
     const draw = findFigure(style, part);
     return draw && traceFigure(key, placeFigure(draw, stored, style), appearance);
   };
-  const body = trace("body");
+  const hasOutline = !style.has("image") && outlineOf(style) !== undefined;
+  const isTiltedBox = form === "box" && !shape.isInvisible && isTilted(rotationOf(style));
+  const body = hasOutline && !isTiltedBox ? undefined : trace("body");
   if (body !== undefined) return { artwork: body };
   const details = trace("details");
   if (details !== undefined) return { parts: [partOf(shape, { artwork: details })] };
+  if (hasOutline) return { iconId: iconId ?? findLabelIcon(shape) };
   return iconId === undefined ? findStandIn(cell, shape) : { iconId };
 }
 

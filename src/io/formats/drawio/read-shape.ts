@@ -11,7 +11,8 @@ import { findIconWords } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { displayedText, isVertical, placeLabel, titleSizeOf } from "./place-label.ts";
 import { readArtwork } from "./read-artwork.ts";
-import { fontOf, readStyle, rotationOf } from "./style-table.ts";
+import { capRadiusOf } from "./shape-figures.ts";
+import { fontOf, outlineOf, readStyle, rotationOf } from "./style-table.ts";
 
 function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form"] {
   if ("type" in asRecord(record)) return "note";
@@ -96,6 +97,7 @@ function labelFillOf({ style }: Cell): string | undefined {
 
 function cornerRadiusOf({ shape, style }: Cell, { width, height }: Box): number {
   const maxRadius = Math.min(width, height) / 2;
+  if (outlineOf(style) === "cylinder") return capRadiusOf(style, height);
   if (shape.endsWith(".terminator")) return maxRadius;
   if (style.get("rounded") !== "1") return 0;
   const isAbsolute = style.get("absoluteArcSize") === "1";

@@ -23,8 +23,17 @@ const disk = oval(0, 0, 100, 100);
 const diamond = closed([50, 0], [100, 50], [50, 100], [0, 50]);
 const unitBox = { x: 0, y: 0, width: 100, height: 100 };
 
-function cylinder({ w, h, length }: Measures): Figure {
-  const lid = length("size", 15, h / 2);
+/** Returns the vertical radius of a cylinder's cap, in pixels. */
+export function capRadiusOf(style: CellStyle, height: number): number {
+  const shape = style.get("shape") ?? style.get("") ?? "";
+  if (shape === "datastore") return height / 8;
+  if (shape === "cylinder") return Math.min(35, height / 5.5);
+  if (shape.endsWith(".database")) return height / 6;
+  return clamp(toCoordinate(style.get("size") ?? 15), 1, height / 2);
+}
+
+function cylinder({ w, h, style }: Measures): Figure {
+  const lid = capRadiusOf(style, h);
   const bottom = h - lid;
   return [closed([0, lid], [w, lid], [w, bottom], [w, h + lid / 3, 0, h + lid / 3, 0, bottom]), oval(0, 0, w, 2 * lid)];
 }
@@ -80,8 +89,11 @@ function browser({ w, h }: Measures): Figure {
   return [solid(rect(0, 0, w, h, 8)), rect(5, 5, w - 73, 13, 3), ...buttons, rect(5, 23, w - 10, h - 28, 5)];
 }
 
-/** Shapes that a design has no outline for, by the last part of their names. */
+/** Shapes that a design has no outline for, or none at their angle, by the last part of their names. */
 const bodies: Readonly<Record<string, Template>> = {
+  "rectangle rect": ({ w, h }) => [rect(0, 0, w, h)],
+  ellipse: [disk],
+  rhombus: [diamond],
   umlActor: [
     oval(25, 0, 50, 25),
     open([50, 25], [50, 33], [0, 33], [100, 33], [50, 33], [50, 67], [0, 100], [50, 67], [100, 100]),
@@ -162,8 +174,9 @@ const bodies: Readonly<Record<string, Template>> = {
   "octagon octagon2": [closed([29, 0], [71, 0], [100, 29], [100, 71], [71, 100], [29, 100], [0, 71], [0, 29])],
 };
 
-/** Shapes that are a rectangle with these lines on it. */
+/** Shapes that are an outline with these lines on it. */
 const details: Readonly<Record<string, Template>> = {
+  datastore: [19, 25].map((y) => open([0, y], [0, y + 16.5, 100, y + 16.5, 100, y])),
   "process process2 predefined_process": ({ w, h, inset }) =>
     [inset(0.1), w - inset(0.1)].map((x) => open([x, 0], [x, h])),
   "internalStorage internal_storage": ({ w, h, length }) => [
@@ -181,7 +194,7 @@ const details: Readonly<Record<string, Template>> = {
 };
 
 function findTemplate(table: typeof bodies, style: CellStyle): Template | undefined {
-  const shape = style.get("shape") ?? style.get("") ?? "";
+  const shape = style.get("shape") ?? style.get("") ?? "rectangle";
   const name = shape.replace(
     /^mxgraph\.(?:basic|c4|mockup\.containers|flowchart(?!\.(?:or|process)$))\.|^mxgraph\.(?=flowchart)/,
     "",
@@ -200,8 +213,9 @@ function toDrawer(template: Template, style: CellStyle): (size: Size) => Figure 
   };
 }
 
-/** Returns the function that draws a geometric shape's whole body, or only the details on its rectangle. */
+/** Returns the function that draws a geometric shape's whole body, or only the details on its outline. */
 export function findFigure(style: CellStyle, part: "body" | "details"): ((size: Size) => Figure) | undefined {
+  if (style.has("image")) return undefined;
   const template = findTemplate(part === "body" ? bodies : details, style);
   return template && toDrawer(template, style);
 }

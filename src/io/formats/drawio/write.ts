@@ -147,6 +147,7 @@ function writeShape(shape: ExportShape, boxes: BoxesById, pages: readonly Design
       fillColor: fillOf(shape),
       ...(bold && { fontStyle: 1 }),
       ...(cornerRadius && (outline ?? "rectangle") === "rectangle" && roundedBy(cornerRadius)),
+      ...(cornerRadius && outline === "cylinder" && { size: cornerRadius }),
       ...placeText(shape),
       ...artworkOf(shape),
     });

@@ -35,7 +35,7 @@ const losses: readonly Loss<ExportedItem>[] = [
   {
     noun: "shape",
     outcome: "exported with less rounded corners",
-    applies: ({ item }) => "cornerRadius" in item && isTooRound(item),
+    applies: ({ item }) => "cornerRadius" in item && !isCylinder(item) && isTooRound(item),
   },
   {
     noun: "colored icon",
@@ -52,6 +52,10 @@ const losses: readonly Loss<ExportedItem>[] = [
 export function describeExcalidrawLosses({ design }: ExportInput): string[] {
   const viewLoss = { noun: "view", outcome: "not shown, because Excalidraw has no pages", applies: () => true };
   return [...describeLosses([viewLoss], [...design.views.values()]), ...describeExportLosses(design, losses)];
+}
+
+function isCylinder(item: StyledItem): boolean {
+  return ("shape" in item && item.shape === "cylinder") || ("outline" in item && item.outline === "cylinder");
 }
 
 /** Excalidraw limits a radius to a quarter of the shorter side. */

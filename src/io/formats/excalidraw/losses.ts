@@ -18,11 +18,6 @@ export const losses: readonly Loss<Element>[] = [
     applies: ({ type }) => type === "embeddable" || type === "iframe",
   },
   {
-    noun: "rotated shape",
-    outcome: "drawn upright",
-    applies: (element) => isOutline(element) && isTilted(element.degrees),
-  },
-  {
     noun: "rotated label",
     outcome: "drawn level",
     applies: (element) => element.text !== "" && toTextAngle((element.label ?? element).degrees) !== undefined,

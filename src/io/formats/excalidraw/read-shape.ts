@@ -1,13 +1,23 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { type Box, bottomOf, centerOf, expandBox, pointBox, rightOf } from "#src/core/design/geometry/box.ts";
+import type { Position } from "#src/core/design/document.ts";
+import {
+  type Box,
+  bottomOf,
+  centerOf,
+  distanceBetween,
+  expandBox,
+  pointBox,
+  rightOf,
+} from "#src/core/design/geometry/box.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { asRecord, asString } from "../../import/json-source.ts";
 import { type Shape, type Stroke, toCoordinate } from "../drawing/drawing.ts";
 import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
 import { distanceToBox, rotate } from "../drawing/geometry.ts";
 import { shapeColor } from "../drawing/nearest-color.ts";
-import { toTextAngle, turnBox } from "../drawing/rotation.ts";
+import { isTilted, toTextAngle, turnBox } from "../drawing/rotation.ts";
 import { textOffsetTo, textPadding } from "../drawing/text-offset.ts";
+import { curveThrough } from "../drawing/trace-course.ts";
 import { customDataOf, type Element } from "./parse-elements.ts";
 import { fontSizeOf, readPaint, readStyle, toolDefaults } from "./style-table.ts";
 
@@ -73,7 +83,8 @@ export function readShape(element: Element): Shape | undefined {
     link,
     image,
     appearance,
-    artwork: isPolygon(element) ? [readStroke(element)] : undefined,
+    artwork:
+      isPolygon(element) || (record === undefined && isTiltedOutline(element)) ? [readStroke(element)] : undefined,
     isInvisible: !text && image === undefined && isUnpainted,
     isUnfilled: fields["backgroundColor"] === "transparent",
   };
@@ -97,9 +108,9 @@ export function readTextStyle({ fields, degrees }: Element, letters: Box, box: B
 }
 
 /** A radius is a quarter of the shorter side. The newer, adaptive type limits it. */
-function cornerRadiusOf({ type, box, fields }: Element): number {
-  const isRound = Boolean(fields["roundness"]) || fields["strokeSharpness"] === "round";
-  if (type !== "rectangle" || !isRound) return 0;
+function cornerRadiusOf(element: Element): number {
+  const { type, storedBox: box, fields } = element;
+  if (type !== "rectangle" || !isRound(element)) return 0;
   const { type: roundness, value = 32 } = asRecord(fields["roundness"]);
   const radius = Math.min(box.width, box.height) / 4;
   return Math.round(roundness === 3 ? Math.min(radius, Math.abs(toCoordinate(value))) : radius);
@@ -120,29 +131,48 @@ function isClosed({ points }: Element): boolean {
 const isPolygon = (element: Element): boolean =>
   element.type === "line" && isClosed(element) && Math.min(element.box.width, element.box.height) > 20;
 
+const isTiltedOutline = ({ type, degrees }: Element): boolean =>
+  /^(?:rectangle|ellipse|diamond)$/.test(type) && isTilted(degrees);
+
 const ellipseSteps = 48;
 const cornerSteps = 6;
 /** A pen stroke is this much wider than a line of the same setting. */
-const penFactor = 2.5;
+const penFactor = 4.25;
+/** A curve needs no points that are closer than this, in pixels. */
+const minCurveStep = 2;
 
 /** Returns an element's line, or its outline. */
 export function readStroke(element: Element): Stroke {
-  const { key, type, points, fields } = element;
+  const { key, type, fields } = element;
   const isPath = Array.isArray(fields["points"]);
-  const { strokeWidth = 2, fillColor = "none", ...paint } = readPaint(fields);
+  const { strokeWidth = 2, fillColor = "none", ...colors } = readPaint(fields);
+  const paint = { ...colors, ...(type !== "freedraw" && definedFields({ dash: readStyle(fields).dash })) };
   return {
     key,
     color: shapeColor(undefined, fields["strokeColor"]),
-    points: isPath ? points : outlineOf(element),
+    points: isPath ? pathOf(element) : outlineOf(element),
     width: strokeWidth * (type === "freedraw" ? penFactor : 1),
     appearance: fillColor === "none" || (isPath && !isClosed(element)) ? paint : { ...paint, fillColor },
   };
 }
 
+const isRound = ({ fields }: Element): boolean => Boolean(fields["roundness"]) || fields["strokeSharpness"] === "round";
+
+function pathOf(element: Element): Stroke["points"] {
+  const { type, points } = element;
+  if (type === "freedraw" || !isRound(element) || points.length < 3) return points;
+  const path: Position[] = [];
+  for (const point of curveThrough(points).slice(0, -1)) {
+    const previous = path.at(-1);
+    if (previous === undefined || distanceBetween(previous, point) >= minCurveStep) path.push(point);
+  }
+  return [...path, ...points.slice(-1)];
+}
+
 function outlineOf(element: Element): Stroke["points"] {
   const { type, storedBox: box, degrees } = element;
-  const isRound = type === "ellipse" || type === "diamond";
-  const outline = isRound
+  const isRadial = type === "ellipse" || type === "diamond";
+  const outline = isRadial
     ? pointsAround(box, type === "ellipse" ? ellipseSteps : 4)
     : roundedCorners(box, cornerRadiusOf(element));
   return [...outline, ...outline.slice(0, 1)].map((point) => rotate(point, centerOf(box), (degrees * Math.PI) / 180));

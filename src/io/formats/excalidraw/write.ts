@@ -100,7 +100,8 @@ function buildBody(shape: ExportShape) {
   const { shape: outline = "rectangle" } = style;
   if (outline === "rectangle" || outline === "ellipse" || outline === "diamond") return { body: painted, polygons: [] };
   // Arrows and text can't be bound to a line, so an invisible rectangle stands for the shape.
-  const polygons = outlinePolygons(outline, box).map((polygon) => lineAlong([...polygon, ...polygon.slice(0, 1)]));
+  const contours = outlinePolygons(outline, box, style.cornerRadius);
+  const polygons = contours.map((polygon) => lineAlong([...polygon, ...polygon.slice(0, 1)]));
   return { body: { ...painted, strokeColor: "transparent", backgroundColor: "transparent" }, polygons };
 }
 
