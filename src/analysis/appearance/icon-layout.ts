@@ -102,7 +102,8 @@ export function layoutIcon(
     height: data.lines.length * data.lineHeight + (isSketch ? 0 : nodeSize.height - headerHeight),
   };
   const canHaveFill = !isSketch || card.color !== undefined;
-  const label = layoutIconLabel(node, {
+  // An imported text's colors can be unreadable on a fill.
+  const label = layoutIconLabel(hasFill(card) ? { ...node, textColor: "ink" } : node, {
     name: card.name,
     nameSize,
     footer,

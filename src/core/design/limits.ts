@@ -42,6 +42,8 @@ export const limits = {
   linkLength: 2_000,
   /** Maximum characters in a reason, note, or decision. */
   textFieldLength: 10_000,
+  /** The runs of one imported text, and also its fills. */
+  textPieces: 1000,
   /** Maximum coordinates in a freehand stroke, at two per point. */
   pointNumbers: 20_000,
   penWidth: 100,

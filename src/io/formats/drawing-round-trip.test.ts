@@ -218,8 +218,8 @@ test("an export lists what the format can't show", () => {
   ]);
 });
 
-test("an import lists rotated labels and translucent shapes", () => {
-  const warnings = ["1 rotated label is drawn level.", "1 translucent shape is drawn opaque, in a paler color."];
+test("an import lists translucent shapes, but not rotated labels", () => {
+  const warnings = ["1 translucent shape is drawn opaque, in a paler color."];
   expect(readDrawio(mxModel([mxVertex("a", "Lane", [0, 0], "horizontal=0;opacity=50")])).warnings).toEqual(warnings);
   const elements = [
     { id: "a", type: "rectangle", width: 90, height: 90, opacity: 50 },

@@ -166,7 +166,12 @@ function iconAppearanceOf(node: DesignNode, itemBox: Box, box: Box, drawn: Drawn
     url: iconUrlOf(drawn, box, image),
     label: lines.map(({ text }) => text).join("\n"),
     record: { ...record, exportedText },
-    text: { lines, area: moveBox(layout.text, itemBox), alignment: alignFractions[layout.align] },
+    text: {
+      lines,
+      area: moveBox(layout.text, itemBox),
+      alignment: alignFractions[layout.align],
+      drawn: layout.exact?.drawn,
+    },
     style: {
       ...definedFields({ color: node.highlight, textColor: node.textColor, link: node.link, descriptionSize }),
       ...(node.fontSize !== undefined && definedFields({ textOffset: node.textOffset })),

@@ -1,10 +1,12 @@
 import { cardScales, type NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { hasFill, type IconLayout } from "#src/analysis/appearance/icon-layout.ts";
+import { exactTextMarks } from "#src/analysis/appearance/marks/text-marks.ts";
 import { type DiagramPalette, palettes, resolveColor } from "#src/analysis/appearance/palette.ts";
 import { type Box, boxAround, centerOf, expandBox, moveBox, rightOf } from "#src/core/design/geometry/box.ts";
 import type { FittedText } from "#src/core/design/geometry/shrink-to-fit.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import { type DrawnCard, drawBareLogo, drawTile } from "./draw-tile.ts";
+import { marksToSvg } from "./marks-to-svg.ts";
 import { baselineAt, svgRect, svgText, type TextStyle } from "./svg-text.ts";
 
 interface IconPaint {
@@ -49,10 +51,19 @@ function drawText(box: Box, { card, node }: DrawnCard, layout: IconLayout, inks:
       return svgText(x, baselineAt(top - lineHeight / 2, fontSize), line, { ...style, size: fontSize, align });
     });
   const fill = hasFill(card) ? undefined : node.fillColor;
+  const drawName = (): string[] => {
+    const { exact } = layout;
+    if (exact === undefined)
+      return [
+        ...drawBlock(layout.name, { ink, isStrong: layout.isBold, isRightToLeft: isRightToLeft(card.name) }),
+        ...drawBlock(layout.description, { ink: node.fontSize === undefined ? inks.muted : ink }),
+      ];
+    top += box.height;
+    return [marksToSvg(exactTextMarks({ ...exact, area: moveBox(exact.area, box) }, ink, inks))];
+  };
   return [
     fill === undefined ? "" : svgRect(box, 0, `fill="${resolveColor(fill, inks)}"`),
-    ...drawBlock(layout.name, { ink, isStrong: layout.isBold, isRightToLeft: isRightToLeft(card.name) }),
-    ...drawBlock(layout.description, { ink: node.fontSize === undefined ? inks.muted : ink }),
+    ...drawName(),
     ...drawBlock(layout.data, { ink: inks.muted }),
   ].join("");
 }

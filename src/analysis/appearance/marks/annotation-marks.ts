@@ -63,7 +63,7 @@ export function annotationTextMarks(annotation: Annotation, box: Box, palette: D
   // A shape is drawn as a node, with its text.
   if (isShapeAnnotation(annotation)) return [];
   const exact = exactTextOf(annotation, box);
-  if (exact !== undefined) return exactTextMarks(exact, textInkOf(annotation, palette));
+  if (exact !== undefined) return exactTextMarks(exact, textInkOf(annotation, palette), palette);
   const { top, left, right } = annotationPadding[annotation.type];
   const layout = fitAnnotationText(annotation, box, scale);
   const drop = alignFractions[annotation.verticalAlign ?? "top"] * (box.height - 2 * top - layout.height);

@@ -125,7 +125,7 @@ export function shapeMarks(
   const outline = outlineMark(node, box, { fill, strokeLinejoin: "round", ...border(stroke, strokeWidth, dash) });
   const ink = resolveColor(node.textColor ?? "ink", palette);
   const exact = exactTextOfShape(node, box);
-  if (exact !== undefined) return [outline, ...exactTextMarks(exact, ink)];
+  if (exact !== undefined) return [outline, ...exactTextMarks(exact, ink, palette)];
   const { layout, area } = layoutShapeText(node, box, textSide);
   return [outline, ...layoutMarks(layout, area, { align, ink }, palette)];
 }

@@ -1,11 +1,18 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
-import { alignFractions, type ExactText, exactFont } from "#src/core/design/geometry/exact-text.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import {
+  type AppliedText,
+  alignFractions,
+  type ExactText,
+  exactFont,
+  runTextsOf,
+} from "#src/core/design/geometry/exact-text.ts";
 import { stepGap, type TextLayout, type TextLine, type TextPanel } from "#src/core/design/geometry/layout-text.ts";
 import { safetyFactor } from "#src/core/design/geometry/text-width.ts";
+import { turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { codeFont, type Run } from "#src/core/design/geometry/wrap-spans.ts";
 import { isRightToLeft as isRightToLeftText } from "#src/core/design/geometry/wrap-text.ts";
 import type { Style } from "#src/core/design/style/style.ts";
-import type { DiagramPalette } from "../palette.ts";
+import { type DiagramPalette, resolveColor } from "../palette.ts";
 import { type Mark, mark } from "./mark.ts";
 import { stepMarks } from "./step-marks.ts";
 
@@ -98,18 +105,67 @@ function runMark(run: Run, text: Readonly<Record<"x" | "y" | "fontSize", number>
     ...fontOf(run, text.fontSize),
     x: text.x + inset,
     textAnchor: anchors[2 * fraction],
-    // No italic font is bundled, and the PNG and PDF renderers don't synthesize one.
-    transform: run.isItalic ? `matrix(1 0 -0.18 1 ${(0.18 * text.y).toFixed(2)} 0)` : undefined,
+    transform: run.isItalic ? slantAt(text.y) : undefined,
   };
   return mark("text", attributes, keepSpaces(run.text));
 }
+
+/** No italic font is bundled, and the PNG and PDF renderers don't synthesize one. */
+const slantAt = (baseline: number): string => `matrix(1 0 -0.18 1 ${(0.18 * baseline).toFixed(2)} 0)`;
 
 /** SVG drops leading, trailing, and repeated spaces. */
 function keepSpaces(text: string): string {
   return text.replace(/^ | (?= |$)/g, "\u00a0");
 }
 
-export function exactTextMarks({ lines, area, alignment }: ExactText, fill: string): Mark[] {
+export function exactTextMarks(text: ExactText, fill: string, palette: DiagramPalette): Mark[] {
+  const { drawn, angle = 0 } = text;
+  const area = turnBox(text.area, angle);
+  const marks = drawn
+    ? drawnTextMarks(drawn, { ...text, area }, fill, palette)
+    : exactLineMarks({ ...text, area }, fill);
+  const { x, y } = centerOf(area);
+  return angle === 0 ? marks : [mark("g", { transform: `rotate(${angle} ${x.toFixed(2)} ${y.toFixed(2)})` }, ...marks)];
+}
+
+function drawnTextMarks(
+  drawn: AppliedText,
+  { area, alignment }: ExactText,
+  ink: string,
+  palette: DiagramPalette,
+): Mark[] {
+  const { layout, fontSize, hasColors } = drawn;
+  const paint = (color: string | undefined): string => (color && hasColors ? resolveColor(color, palette) : ink);
+  const fills = (layout.fills ?? []).flatMap(({ x, y, width, height, color }) => {
+    const corner = { x: area.x + x * fontSize, y: area.y + y * fontSize };
+    const box = { ...corner, width: width * fontSize, height: height * fontSize };
+    // In the color of the text, a highlight would hide it.
+    return hasColors || height < 0.5 ? mark("rect", { ...box, fill: paint(color) }) : [];
+  });
+  const texts = runTextsOf(drawn);
+  const runs = layout.runs.flatMap((run, index) => {
+    const text = (texts[index] ?? "").trim().replace(/\s+/g, " ");
+    const isRtl = isRightToLeftText(text);
+    const y = area.y + run.y * fontSize;
+    const attributes = {
+      x: area.x + (run.x + alignment * run.width) * fontSize,
+      y,
+      fontSize: (run.size ?? 1) * fontSize,
+      fontWeight: run.bold ? 600 : undefined,
+      fontFamily: run.monospace ? codeFont.family : undefined,
+      textLength: run.width * fontSize,
+      lengthAdjust: "spacingAndGlyphs",
+      textAnchor: anchors[2 * (isRtl ? 1 - alignment : alignment)],
+      transform: run.italic ? slantAt(y) : undefined,
+      direction: isRtl ? "rtl" : undefined,
+      fill: paint(run.color),
+    };
+    return run.width === 0 ? [] : mark("text", attributes, text);
+  });
+  return [...fills, ...runs];
+}
+
+function exactLineMarks({ lines, area, alignment }: ExactText, fill: string): Mark[] {
   let bottom = area.y;
   return lines.flatMap(({ text, size, isBold }) => {
     bottom += exactFont.lineHeight * size;

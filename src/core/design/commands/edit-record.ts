@@ -126,7 +126,7 @@ export function setNodeField<
   if (node === undefined) return rejectUnknownId("nodes", id);
   const changed = withField(node, key, value);
   const errors = new ValidationErrorList();
-  checkRecord(nodeSchema, changed, recordPath(design, "nodes", id), errors);
+  checkRecord<DesignNode>(nodeSchema, changed, recordPath(design, "nodes", id), errors);
   return applyIfValid(errors, () => (node[key] === value ? design : withRecord(design, "nodes", changed)));
 }
 

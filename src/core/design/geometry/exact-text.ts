@@ -1,9 +1,11 @@
-import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { checksum } from "#src/core/util/checksum.ts";
+import { joinNonEmpty, maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Annotation, DesignNode } from "../document.ts";
 import { shownName } from "../names.ts";
-import type { ExactBoxStyle, NameSide, Side, Style } from "../style/style.ts";
-import { type Box, zeroPoint } from "./box.ts";
+import type { DrawnText, ExactBoxStyle, NameSide, Side, Style } from "../style/style.ts";
+import { type Box, boxAround, centerOf, type Size, zeroPoint } from "./box.ts";
 import { safetyFactor, textWidth } from "./text-width.ts";
+import { rotate, turnBox } from "./turn-box.ts";
 import { breakLines, breakPolicies } from "./wrap-text.ts";
 
 /** Literal text at an exact size, placed as drawing tools place it. */
@@ -13,6 +15,19 @@ export interface ExactText {
   readonly area: Box;
   /** The fraction of a line's spare width that's on its left. */
   readonly alignment: number;
+  /** In degrees clockwise. `area` is then the box after the nearest quarter turn. */
+  readonly angle?: number | undefined;
+  /** If it's set, the diagram shows it instead of `lines`. */
+  readonly drawn?: AppliedText | undefined;
+}
+
+/** An imported layout, with the text that it applies to and its size in canvas units. */
+export interface AppliedText extends Size {
+  readonly text: string;
+  readonly layout: DrawnText;
+  readonly fontSize: number;
+  /** False if a chosen color or a status has replaced the imported colors. */
+  readonly hasColors: boolean;
 }
 
 interface ExactLine {
@@ -57,33 +72,50 @@ function wrap(paragraphs: ExactLine, width: number): readonly ExactLine[] {
     .map(({ text }) => ({ ...paragraphs, text }));
 }
 
-function layOut(style: TextStyle, name: string | undefined, description: string | undefined, box: Box): ExactText {
-  const { fontSize, descriptionSize, bold = false, nameSide, textOffset = zeroPoint } = style;
+/** Has only 16 bits, so that it reveals nothing about a text that was replaced. */
+export const textChecksum = (text: string): number => Number.parseInt(checksum(text.trim()).slice(-4), 16);
+
+/** Returns undefined unless the style has an imported layout for this text. */
+export function applyDrawnText(style: ExactBoxStyle, text: string): AppliedText | undefined {
+  const { drawnText: layout, fontSize, textColor } = style;
+  if (fontSize === undefined || layout === undefined || layout.checksum !== textChecksum(text)) return undefined;
+  const hasColors = textColor?.startsWith("#") === true;
+  return { text, layout, fontSize, hasColors, width: layout.width * fontSize, height: layout.height * fontSize };
+}
+
+/** Returns the text of each run, with the white space before it. */
+export function runTextsOf({ text, layout }: AppliedText): string[] {
+  const characters = text.trim().match(/\s*\S/g) ?? [];
+  return layout.runs.map(({ length }) => characters.splice(0, length).join(""));
+}
+
+/** Rounding a font size can make an imported text this much wider than its box. */
+const widthTolerance = 1.05;
+
+function layOut(style: TextStyle, name: string | undefined, description: string | undefined, item: Box): ExactText {
+  const { fontSize, descriptionSize, bold = false, nameSide, textOffset = zeroPoint, textAngle: angle = 0 } = style;
   const outside = nameSide === undefined || nameSide === "none" ? zeroPoint : outsidePlacements[nameSide];
   const { align = "left", verticalAlign = "top", x, y } = { ...style, ...outside };
+  const box = turnBox(item, angle);
   const maxWidth = style.noWrap ? Number.POSITIVE_INFINITY : box.width;
+  const shown = nameSide === "none" ? undefined : name;
   const lines: ExactLine[] = [];
-  if (name !== undefined && nameSide !== "none")
-    lines.push(...wrap({ text: name, size: fontSize, isBold: bold }, maxWidth));
+  if (shown !== undefined) lines.push(...wrap({ text: shown, size: fontSize, isBold: bold }, maxWidth));
   if (description !== undefined) {
     const isBold = bold && descriptionSize === undefined;
     lines.push(...wrap({ text: description, size: descriptionSize ?? fontSize, isBold }, maxWidth));
   }
-  const width = maxOf(lines, widthOf, 0);
-  const height = exactFont.lineHeight * sumBy(lines, ({ size }) => size);
+  const imported = applyDrawnText(style, joinNonEmpty([shown, description], "\n"));
+  const drawn = imported && imported.width <= widthTolerance * maxWidth ? imported : undefined;
+  const width = drawn?.width ?? maxOf(lines, widthOf, 0);
+  const height = drawn?.height ?? exactFont.lineHeight * sumBy(lines, ({ size }) => size);
   const alignment = alignFractions[align];
-  const area = {
-    x: box.x + x * box.width + textOffset.x + padding + alignment * (box.width - 2 * padding - width),
-    y:
-      box.y +
-      y * box.height +
-      textOffset.y +
-      padding +
-      alignFractions[verticalAlign] * (box.height - 2 * padding - height),
-    width,
-    height,
-  };
-  return { lines, area, alignment };
+  const left = x * box.width + padding + alignment * (box.width - 2 * padding - width);
+  const top = y * box.height + padding + alignFractions[verticalAlign] * (box.height - 2 * padding - height);
+  const level = { x: box.x + left + textOffset.x, y: box.y + top + textOffset.y, width, height };
+  if (angle === 0) return { lines, area: level, alignment, drawn };
+  const center = rotate(centerOf(level), centerOf(item), (angle * Math.PI) / 180);
+  return { lines, area: turnBox(boxAround(center, level), angle), alignment, angle, drawn };
 }
 
 /** Lays out the name and description of a shape. Returns undefined if it has no exact font size. */

@@ -1,4 +1,4 @@
-import { maxOf, sumBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import type { DesignNode, Position } from "../document.ts";
 import { shownName } from "../names.ts";
@@ -16,10 +16,11 @@ import {
   zeroPoint,
 } from "./box.ts";
 import { outlinePoint } from "./direct-line.ts";
-import { alignFractions } from "./exact-text.ts";
+import { alignFractions, applyDrawnText, type ExactText } from "./exact-text.ts";
 import { directionOf, type Polyline } from "./polyline.ts";
 import type { FittedText } from "./shrink-to-fit.ts";
 import { textWidth } from "./text-width.ts";
+import { turnBox } from "./turn-box.ts";
 import { breakPolicies, wrapParagraph, wrapText } from "./wrap-text.ts";
 
 export const descriptionFont = { size: 13, lineHeight: 16 } as const;
@@ -78,6 +79,8 @@ export interface IconLabel {
   readonly isBold: boolean;
   readonly name: FittedText;
   readonly description: FittedText;
+  /** An imported layout that replaces the name and the description. Its area is relative to `text`. */
+  readonly exact?: ExactText | undefined;
 }
 
 interface IconLabelOptions {
@@ -98,13 +101,16 @@ export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): Ic
   const { nameSide = "bottom", fontSize } = node;
   const isHidden = nameSide === "none";
   const isBold = fontSize === undefined || node.bold === true;
-  const name = wrapName(isHidden ? "" : (shownName(node) ?? options.name), fontSize, nameSize);
+  const shown = isHidden ? "" : (shownName(node) ?? options.name);
+  const name = wrapName(shown, fontSize, nameSize);
   const description = layoutDescription(node, isHidden ? undefined : node.description);
   const blocks = [name, description];
   const widthOf = (block: FittedText): number =>
     maxOf(block.lines, (line) => textWidth(line, block.fontSize, block === name && isBold ? 600 : 400), 0);
-  const textHeight = sumBy(blocks, ({ lines, lineHeight }) => lines.length * lineHeight);
-  const contentWidth = Math.ceil(maxOf(blocks, widthOf, footer.width));
+  const drawn = isHidden ? undefined : applyDrawnText(node, joinNonEmpty([shown, node.description], "\n"));
+  const letters = drawn && turnBox({ ...zeroPoint, width: drawn.width, height: drawn.height }, node.textAngle ?? 0);
+  const textHeight = letters?.height ?? sumBy(blocks, ({ lines, lineHeight }) => lines.length * lineHeight);
+  const contentWidth = Math.ceil(Math.max(footer.width, letters?.width ?? maxOf(blocks, widthOf, 0)));
   const isBeside = nameSide === "left" || nameSide === "right";
   const width = contentWidth + 2 * padding.x + (isBeside ? nameGap : 0);
   const contentHeight = textHeight + footer.height;
@@ -117,7 +123,10 @@ export function layoutIconLabel(node: DesignNode, options: IconLabelOptions): Ic
   const x = box.x + padding.x + (nameSide === "right" ? nameGap : 0);
   const y = box.y + (isBeside || nameSide === "top" ? 0 : nameGap);
   const text = { x, y, width: contentWidth, height: textHeight };
-  return { box, text, align, isBold, name, description };
+  const alignment = alignFractions[align];
+  const area = letters && { ...letters, x: alignment * (contentWidth - letters.width), y: 0 };
+  const exact = area && { lines: [], area, alignment, angle: node.textAngle, drawn };
+  return { box, text, align, isBold, name, description, exact };
 }
 
 const aligns = { top: "center", bottom: "center", none: "center", left: "right", right: "left" } as const;

@@ -15,6 +15,8 @@ export const exactBoxKeys: readonly ExactKey[] = [
   "descriptionSize",
   "noWrap",
   "textOffset",
+  "textAngle",
+  "drawnText",
   "fillColor",
   "strokeWidth",
   "cornerRadius",
@@ -23,7 +25,7 @@ export const exactBoxKeys: readonly ExactKey[] = [
 /** The fields that outrank a style property. Choosing a value for the property removes them. */
 export const overridingFields: Readonly<Partial<Record<StyleKey, readonly string[]>>> = {
   color: ["fillColor", "strokeColor", "textColor"],
-  textSize: ["fontSize", "descriptionSize"],
+  textSize: ["fontSize", "descriptionSize", "drawnText"],
   cardStyle: ["outline"],
 };
 

@@ -16,16 +16,39 @@ const exactColor = v.exactOptional(v.pipe(v.string(colorHint), v.regex(/^(?:#[0-
 
 const exactFields = { fontSize, textColor: exactColor, strokeColor: exactColor };
 
+const extent = numberIn({ least: 0, most: limits.coordinate });
+const optionalFlag = v.exactOptional(flag);
+const textPiece = { x: coordinate, y: coordinate, width: extent, color: exactColor };
+
+const textRun = recordOf({
+  length: integerIn({ least: 1, most: limits.textFieldLength }),
+  ...textPiece,
+  size: v.exactOptional(numberIn({ least: 0, most: 1000 })),
+  bold: optionalFlag,
+  italic: optionalFlag,
+  monospace: optionalFlag,
+});
+
+const drawnText = recordOf({
+  checksum: integerIn({ least: 0, most: 0xffff }),
+  width: extent,
+  height: extent,
+  runs: listOf(textRun, limits.textPieces),
+  fills: v.exactOptional(listOf(recordOf({ ...textPiece, height: extent }), limits.textPieces)),
+});
+
 export const boxStyleFields = {
   textSize,
   align: v.exactOptional(choice(styleValues.align)),
   dash,
   ...exactFields,
   verticalAlign: v.exactOptional(choice(verticalAligns)),
-  bold: v.exactOptional(flag),
+  bold: optionalFlag,
   descriptionSize: fontSize,
-  noWrap: v.exactOptional(flag),
+  noWrap: optionalFlag,
   textOffset: v.exactOptional(recordOf({ x: coordinate, y: coordinate })),
+  textAngle: v.exactOptional(numberIn({ least: -180, most: 180 })),
+  drawnText: v.exactOptional(drawnText),
   fillColor: exactColor,
   strokeWidth: v.exactOptional(numberIn({ least: 0, most: 1000 })),
   cornerRadius: v.exactOptional(numberIn({ least: 0, most: limits.coordinate })),

@@ -81,6 +81,9 @@ export interface ExactBoxStyle extends ExactStyle {
   readonly noWrap?: boolean;
   /** Moves the text from its aligned position, in canvas units. Text has no padding beyond 2 units at each border. */
   readonly textOffset?: { readonly x: number; readonly y: number };
+  /** Turns the text and its box around the center of the item, in degrees clockwise. */
+  readonly textAngle?: number;
+  readonly drawnText?: DrawnText;
   readonly fillColor?: string;
   /** The width of the border, in canvas units. */
   readonly strokeWidth?: number;
@@ -88,6 +91,44 @@ export interface ExactBoxStyle extends ExactStyle {
   readonly cornerRadius?: number;
   /** The place in the drawing's back-to-front order. Nodes and annotations share one sequence. */
   readonly zIndex?: number;
+}
+
+/**
+ * An imported text's lines and fonts. It applies until the text changes, or until its box gets too narrow. Lengths are
+ * multiples of `fontSize`, from the top left corner of the text.
+ */
+export interface DrawnText {
+  /** See `textChecksum`. */
+  readonly checksum: number;
+  readonly width: number;
+  readonly height: number;
+  readonly runs: readonly TextRun[];
+  /** Rectangles behind the text, such as underlines, highlights, and the borders of a table. */
+  readonly fills?: readonly TextFill[];
+}
+
+/** A piece of one line, in one font. */
+export interface TextRun {
+  /** How many characters it takes from the text, not counting white space. */
+  readonly length: number;
+  readonly x: number;
+  /** The baseline. */
+  readonly y: number;
+  /** The letters are scaled to this width. At 0, they're hidden. */
+  readonly width: number;
+  readonly size?: number;
+  readonly color?: string;
+  readonly bold?: boolean;
+  readonly italic?: boolean;
+  readonly monospace?: boolean;
+}
+
+export interface TextFill {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly color?: string;
 }
 
 /** An imported name as its author wrote it, such as with line breaks. The diagram shows `text` until the name changes. */

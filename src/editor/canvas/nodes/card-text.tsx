@@ -15,6 +15,8 @@ interface CardTextProps {
   readonly node: DesignNode;
   readonly content: Readonly<Record<"name" | "description" | "data", FittedText>> & { readonly caption?: string };
   readonly editing: NodeTextField | null;
+  /** Replaces the name and the description, unless one of them is being edited. */
+  readonly drawnText?: ReactElement | undefined;
   readonly className?: string | undefined;
   readonly style: CSSProperties;
 }
@@ -27,9 +29,10 @@ const descriptionStyle: CSSProperties = {
 const fontOf = ({ fontSize, lineHeight }: FittedText): CSSProperties => ({ fontSize, lineHeight: `${lineHeight}px` });
 
 /** The name, description, data, and caption of a card or an icon, or the editor that replaces one of them. */
-export function CardText({ node, content, editing, className, style }: CardTextProps): ReactElement {
+export function CardText({ node, content, editing, drawnText, className, style }: CardTextProps): ReactElement {
   const { description, data, caption } = content;
   const name = recordName(node);
+  const drawn = editing === null ? drawnText : undefined;
   return (
     <span className={classNames(styles["text"], className)} style={style}>
       {editing === "name" ? (
@@ -41,12 +44,13 @@ export function CardText({ node, content, editing, className, style }: CardTextP
           dir={isRightToLeft(name) ? "rtl" : "ltr"}
           style={fontOf(content.name)}
         >
-          {content.name.lines.join("\n")}
+          {drawn ?? content.name.lines.join("\n")}
         </span>
       )}
       {editing === "description" ? (
         <NodeTextEditor node={node} field={editing} style={descriptionStyle} />
       ) : (
+        !drawn &&
         node.description && (
           <span className={styles["description"]} style={fontOf(description)}>
             {description.lines.join("\n")}

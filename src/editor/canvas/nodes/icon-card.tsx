@@ -3,6 +3,8 @@ import { type CSSProperties, type ReactElement, type ReactNode, useLayoutEffect 
 import { kindDirectory } from "#library/catalog.ts";
 import type { NodeDetailLevel } from "#src/analysis/appearance/card-layout.ts";
 import { type IconLayout, iconNameSizes, largestNameSizeOf } from "#src/analysis/appearance/icon-layout.ts";
+import { exactTextMarks } from "#src/analysis/appearance/marks/text-marks.ts";
+import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { type Box, bottomOf } from "#src/core/design/geometry/box.ts";
 import { iconNameSize } from "#src/core/design/geometry/icon-box.ts";
@@ -12,6 +14,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
 import { inkValue } from "../edges/edge-line.tsx";
 import { registerLabel } from "../edges/sync-card-decorations.ts";
+import { Marks } from "../marks.tsx";
 import type { NodeTextField } from "../text/node-text-editor.tsx";
 import cardStyles from "./card.module.css";
 import { CardText } from "./card-text.tsx";
@@ -42,7 +45,7 @@ const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top
 /** A component in the icon style, as `drawIconCard` draws it. Its label has the fill that a card has. */
 export function IconCard(props: IconCardProps): ReactElement {
   const { node, layout, hasFill, isMarked, editing, metrics, children } = props;
-  const { icon, box, text, align, count } = layout;
+  const { icon, box, text, align, count, exact } = layout;
   const { x, y, width, height } = layout.visible;
   const session = useSessionCommands();
   // A drag that copies shows each node twice, under two IDs.
@@ -56,6 +59,11 @@ export function IconCard(props: IconCardProps): ReactElement {
     color: node.textColor && inkValue(node.textColor),
     background: node.fillColor && inkValue(node.fillColor),
   };
+  const drawnText = exact && (
+    <svg className={styles["drawn"]} width={text.width} height={text.height} role="presentation">
+      <Marks marks={exactTextMarks(exact, "currentColor", canvasPalette)} />
+    </svg>
+  );
   const iconStyle = { ...styleOf(icon), "--label-height": `${Math.max(0, bottomOf(box) - bottomOf(icon))}px` };
   return (
     <>
@@ -67,6 +75,7 @@ export function IconCard(props: IconCardProps): ReactElement {
           node={node}
           content={layout}
           editing={editing}
+          drawnText={drawnText}
           className={classNames(
             styles["text"],
             node.fontSize !== undefined && styles["exact"],

@@ -99,13 +99,15 @@ function appearanceOf(shape: Shape): DrawnAppearance {
 }
 
 /** A caption that's closer than this to its usual position takes that position, in pixels. */
-const minCaptionOffset = 6;
+const minCaptionOffset = 2;
+/** An icon's name is this much farther from it than a shape's name is. */
+const captionGap = 2;
 
 function captionStyleOf({ box, labelBox, labelSide, labelFill, appearance }: Shape): DrawnAppearance["captionStyle"] {
   if (labelBox === undefined || labelSide === undefined) return undefined;
   const { x, y, ...usual } = outsidePlacements[labelSide];
   const ownAlign = x === 0 && appearance?.align !== "center" ? appearance?.align : undefined;
-  const beside = moveBox(box, { x: x * box.width, y: y * box.height });
+  const beside = moveBox(box, { x: x * (box.width + captionGap), y: y * (box.height + captionGap) });
   const offset = textOffsetTo(labelBox, beside, { ...definedFields({ align: ownAlign }), ...usual });
   const textOffset = offset && Math.hypot(offset.x, offset.y) >= minCaptionOffset ? offset : undefined;
   return definedFields({ align: ownAlign, textOffset, fillColor: labelFill });

@@ -10,8 +10,6 @@ export interface DrawnStyle extends Style, LineStyle, ExactBoxStyle {
   readonly shape?: Shape;
   readonly size?: Size;
   readonly link?: string;
-  /** Turns the text around the center of its box, in degrees clockwise. */
-  readonly textAngle?: number;
 }
 
 /** Gives a tool's own properties for each value of a style. If two values match equally well, the first one is read. */

@@ -25,11 +25,6 @@ export function closestOnSegment(point: Position, from: Position, to: Position):
   return { x: from.x + fraction * dx, y: from.y + fraction * dy };
 }
 
-export function rotate({ x, y }: Position, center: Position, radians: number): Position {
-  const [dx, dy, cos, sin] = [x - center.x, y - center.y, Math.cos(radians), Math.sin(radians)];
-  return { x: center.x + dx * cos - dy * sin, y: center.y + dx * sin + dy * cos };
-}
-
 /** Returns the first item with the lowest cost. An infinite cost excludes an item. */
 export function findCheapest<Item>(items: Iterable<Item>, costOf: (item: Item) => number): Item | undefined {
   const best = minBy(items, costOf);

@@ -61,12 +61,21 @@ function invertLine(line: Line): Line {
   };
 }
 
+function invertPiece<Piece extends { readonly color?: string }>(piece: Piece): Piece {
+  return piece.color === undefined ? piece : { ...piece, color: invertLightness(piece.color) };
+}
+
 function invertColors<Item extends { readonly appearance?: DrawnStyle | undefined }>(item: Item): Item {
-  const { fillColor, strokeColor, textColor } = item.appearance ?? {};
+  const { fillColor, strokeColor, textColor, drawnText } = item.appearance ?? {};
   const inverted = definedFields({
     fillColor: fillColor && invertLightness(fillColor),
     strokeColor: strokeColor && invertLightness(strokeColor),
     textColor: textColor && invertLightness(textColor),
+    drawnText: drawnText && {
+      ...drawnText,
+      runs: drawnText.runs.map(invertPiece),
+      ...definedFields({ fills: drawnText.fills?.map(invertPiece) }),
+    },
   });
   return { ...item, appearance: { ...item.appearance, ...inverted } };
 }

@@ -1,26 +1,15 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, boxAround, centerOf } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import { quarterTurnsOf, rotate } from "#src/core/design/geometry/turn-box.ts";
 import type { Side } from "#src/core/design/style/style.ts";
-import { rotate } from "./geometry.ts";
 
 // A design's shapes are upright, so a rotated one gets the nearest quarter turn. Angles are in degrees, clockwise.
 
 /** A smaller tilt is invisible. */
 const maxTilt = 3;
 
-/** Returns 0 to 3. */
-export function quarterTurnsOf(degrees: number): number {
-  return ((Math.round(degrees / 90) % 4) + 4) % 4;
-}
-
 export function isTilted(degrees: number): boolean {
   return Math.abs(degrees - 90 * Math.round(degrees / 90)) > maxTilt;
-}
-
-/** Returns the area that a box covers after it's rotated around its center. */
-export function turnBox(box: Box, degrees: number): Box {
-  const isSideways = quarterTurnsOf(degrees) % 2 === 1;
-  return isSideways ? boxAround(centerOf(box), { width: box.height, height: box.width }) : box;
 }
 
 /** Returns where a point of a box is after `turnBox`. */

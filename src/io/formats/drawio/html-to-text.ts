@@ -1,16 +1,42 @@
-import { definedFields } from "#src/core/util/collections.ts";
+import { addTo, definedFields } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { decodeEntities } from "../../import/decode-entities.ts";
+import { toFontSize } from "../drawing/drawn-style.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 
 export interface Font {
   readonly size: number;
   readonly color: string | undefined;
   readonly isBold: boolean;
-  /** True for italic, underlined, or struck-through text. */
-  readonly isDecorated: boolean;
+  readonly isItalic: boolean;
+  readonly isUnderlined: boolean;
+  readonly isStruck: boolean;
   readonly family: string;
+  /** A multiple of the size. */
+  readonly lineHeight: number;
+  readonly canWrap: boolean;
+  readonly keepsSpaces?: boolean;
+  /** The color that highlights the letters. */
+  readonly background?: string | undefined;
   /** Set if the HTML overrides the label's alignment. */
   readonly align?: string;
+}
+
+export interface LabelText {
+  readonly text: string;
+  readonly font: Font;
+  /** True for the bullet or number of a list item. */
+  readonly isMarker?: boolean;
+}
+
+type Properties = ReadonlyMap<string, string>;
+
+export interface LabelElement {
+  readonly tag: string;
+  readonly font: Font;
+  /** The attributes and the CSS declarations. */
+  readonly properties: Properties;
+  readonly children: (LabelElement | LabelText)[];
 }
 
 export interface LabelLine {
@@ -21,7 +47,17 @@ export interface LabelLine {
   readonly gap: number;
 }
 
-const defaultFont: Font = { size: 12, color: undefined, isBold: false, isDecorated: false, family: "" };
+export const defaultFont: Font = {
+  size: 12,
+  color: undefined,
+  isBold: false,
+  isItalic: false,
+  isUnderlined: false,
+  isStruck: false,
+  family: "",
+  lineHeight: 1.2,
+  canWrap: false,
+};
 
 /** As multiples of the enclosing element's font size. */
 const tagScales: ReadonlyMap<string, number> = new Map(
@@ -31,36 +67,61 @@ const tagScales: ReadonlyMap<string, number> = new Map(
 /** In pixels, for `<font size="1">` to `<font size="7">`. */
 const legacySizes = [10, 13, 16, 18, 24, 32, 48];
 
-interface OpenTag {
-  readonly tag: string;
-  readonly font: Font;
-  /** The number of list items so far. */
-  items: number;
+const sizeKeywords = ["x-small", "small", "medium", "large", "x-large", "xx-large", "xxx-large"];
+
+const linkColor = "#0000ee";
+/** Tags that are nested deeper are ignored. */
+const maxDepth = 100;
+
+export const isBlock = (tag: string): boolean =>
+  /^(?:div|p|h[1-6r]|[uo]l|li|table|t[rdh]|pre|blockquote|center)$/.test(tag);
+
+export interface Label {
+  readonly lines: readonly LabelLine[];
+  readonly root: LabelElement;
 }
 
-/** Splits an HTML label into the lines that a browser would show, without creating any element. */
-export function readHtmlLines(html: string, baseFont: Font): LabelLine[] {
-  const open: OpenTag[] = [];
+const toElement = (tag: string, font: Font, properties: Properties = new Map()): LabelElement => ({
+  tag,
+  font,
+  properties,
+  children: [],
+});
+
+export function readPlainLabel(label: string, font: Font): Label {
+  const texts = label.split("\n");
+  const children = texts.flatMap((text) => [{ text, font }, toElement("br", font)]);
+  return { lines: texts.map((text) => ({ text, fonts: [font], gap: 0 })), root: { ...toElement("", font), children } };
+}
+
+/** Reads the lines and the structure of an HTML label, without creating any DOM element. */
+export function readHtmlLabel(html: string, baseFont: Font): Label {
+  const root = toElement("", baseFont);
+  const open: LabelElement[] = [];
+  const itemCounts = new Map<LabelElement, number>();
   const lines: { text: string; fonts: Font[]; gap: number }[] = [];
   let breaks = 0;
   let prefix = "";
   const tokens = html.matchAll(/<(\/?)([a-z]\w{0,20})\b([^<>]*)>|\n|[^<\n]+|</gi);
   for (const [token, slash, name, attributes = ""] of tokens) {
-    const tag = name?.toLowerCase() ?? "";
-    const parent = open.at(-1);
-    const font = parent?.font ?? baseFont;
-    if (token === "\n" || tag === "br") breaks += 1;
-    else if (tag === "hr") breaks = 2;
-    else if (tag !== "") {
-      if (/^(?:div|p|li|tr|h\d)$/.test(tag)) breaks ||= 1;
-      if (slash === "" && tag === "li") prefix = nextBullet(parent);
-      if (slash === "" && /^t[dh]$/.test(tag) && breaks === 0 && !lines.at(-1)?.text.endsWith(" ")) prefix = " ";
-      if (slash === "" && tag !== "img") open.push({ tag, font: fontInside(tag, attributes, font), items: 0 });
-      else if (tag === parent?.tag) open.pop();
-    } else if (parent?.tag !== "style" && parent?.tag !== "script") {
+    const tag = token === "\n" ? "br" : (name?.toLowerCase() ?? "");
+    const parent = open.at(-1) ?? root;
+    const { font } = parent;
+    if (tag !== "") {
+      if (tag === "br") breaks += 1;
+      else if (tag === "hr") breaks = 2;
+      else if (/^(?:div|p|li|tr|h\d)$/.test(tag)) breaks ||= 1;
+      if (!slash && tag === "li") prefix = parent.tag === "ol" ? `${addTo(itemCounts, parent, 1)}. ` : "• ";
+      if (!slash && /^t[dh]$/.test(tag) && breaks === 0 && !lines.at(-1)?.text.endsWith(" ")) prefix = " ";
+      if (slash && tag !== "br") closeElement(open, tag);
+      else openElement(open, parent, tag, attributes);
+    } else if (parent.tag !== "style" && parent.tag !== "script") {
       const words = decodeEntities(token);
       const isBlank = words.trim() === "";
-      if (isBlank && (breaks > 0 || lines.length === 0)) continue;
+      const isSkipped = isBlank && (breaks > 0 || lines.length === 0);
+      if (!isSkipped && prefix.trim() !== "") parent.children.push({ text: prefix, font, isMarker: true });
+      parent.children.push({ text: words, font });
+      if (isSkipped) continue;
       const line = (breaks === 0 && lines.at(-1)) || { text: "", fonts: [], gap: Math.max(0, breaks - 1) };
       if (line !== lines.at(-1)) lines.push(line);
       line.text += prefix + words;
@@ -69,42 +130,91 @@ export function readHtmlLines(html: string, baseFont: Font): LabelLine[] {
       prefix = "";
     }
   }
-  return lines;
+  return { lines, root };
 }
 
-function nextBullet(list: OpenTag | undefined): string {
-  if (list?.tag !== "ol") return "• ";
-  list.items += 1;
-  return `${list.items}. `;
+function openElement(open: LabelElement[], parent: LabelElement, tag: string, attributes: string): void {
+  const properties = parseProperties(attributes.slice(0, 2000));
+  const element = toElement(tag, fontInside(tag, properties, parent.font), properties);
+  parent.children.push(element);
+  if (!/^(?:br|hr|img|col|wbr|meta)$/.test(tag) && open.length < maxDepth) open.push(element);
 }
 
-function fontInside(tag: string, attributes: string, outer: Font): Font {
-  const text = decodeEntities(attributes.slice(0, 2000));
-  const css = (name: string) => new RegExp(`[\\s;"']${name}: ?([^;"]+)`).exec(text)?.[1]?.trim();
-  const attribute = (name: string) => new RegExp(`\\s${name}="([^"]*)"`).exec(text)?.[1];
-  const legacySize = tag === "font" ? legacySizes[Number(attribute("size")) - 1] : undefined;
-  const weight = css("font-weight");
-  const isDecorated = /^(?:i|em|u|s|strike)$/.test(tag) || /italic|underline|line-through/.test(text);
+/** Also closes the elements in it that have no end tag. */
+function closeElement(open: LabelElement[], tag: string): void {
+  const index = open.findLastIndex((element) => element.tag === tag);
+  if (index >= 0) open.length = index;
+}
+
+function parseProperties(attributes: string): Properties {
+  const properties = new Map<string, string>();
+  for (const [, name = "", quoted, other, bare] of attributes.matchAll(/\s([\w-]+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g))
+    properties.set(name.toLowerCase(), decodeEntities(quoted ?? other ?? bare ?? ""));
+  for (const declaration of properties.get("style")?.split(";") ?? []) {
+    const [name = "", value = ""] = declaration.split(":", 2).map((part) => part.trim());
+    if (value !== "" && value !== "inherit") properties.set(name.toLowerCase(), value);
+  }
+  return properties;
+}
+
+export function backgroundOf(properties: Properties): string | undefined {
+  const value = properties.get("background-color") ?? properties.get("background") ?? properties.get("bgcolor");
+  // In "light-dark(transparent, #000)", only the dark theme has a color.
+  const color = value?.includes("(transparent") ? undefined : toExactColor(value);
+  return color === "none" ? undefined : color;
+}
+
+function sizeInside(tag: string, properties: Properties, outerSize: number): number {
+  const size = properties.get("font-size");
+  const index =
+    tag === "font" && size === undefined ? Number(properties.get("size")) - 1 : sizeKeywords.indexOf(size ?? "");
+  return toFontSize(toPixels(size, outerSize) || (legacySizes[index] ?? outerSize * (tagScales.get(tag) ?? 1)));
+}
+
+function lineHeightOf(value: string | undefined, size: number): number | undefined {
+  if (value === "normal") return 1.15;
+  const height = Number(value) * size || toPixels(value, size);
+  return height === undefined ? undefined : clamp(height / size, 0, 10);
+}
+
+function fontInside(tag: string, properties: Properties, outer: Font): Font {
+  const size = sizeInside(tag, properties, outer.size);
+  const weight = properties.get("font-weight");
+  const slant = properties.get("font-style");
+  const whiteSpace = properties.get("white-space") ?? (tag === "pre" ? "pre" : undefined);
+  const isLink = tag === "a" && properties.has("href");
+  const decoration = properties.get("text-decoration") ?? properties.get("text-decoration-line");
+  const ownAlign = properties.get("text-align") ?? (tag === "table" ? undefined : properties.get("align"));
   // Alignment has no effect on an inline element.
-  const align = /^(?:div|p|h\d|li|td)$/.test(tag) ? (css("text-align") ?? attribute("align")) : undefined;
+  const align = isBlock(tag) ? (ownAlign ?? (/^(?:th|center)$/.test(tag) ? "center" : undefined)) : undefined;
+  const codeFamily = /^(?:pre|code|tt)$/.test(tag) ? "monospace" : undefined;
   return {
     ...outer,
-    size: toPixels(css("font-size"), outer.size) ?? legacySize ?? outer.size * (tagScales.get(tag) ?? 1),
-    color: toExactColor(css("color") ?? attribute("color")) ?? outer.color,
+    size,
+    color: toExactColor(properties.get("color")) ?? (isLink ? linkColor : outer.color),
     isBold: weight ? /bold|[6-9]00/.test(weight) : outer.isBold || /^(?:b|strong|th|h\d)$/.test(tag),
-    isDecorated: outer.isDecorated || isDecorated,
-    family: css("font-family") ?? attribute("face") ?? outer.family,
+    isItalic: slant ? slant !== "normal" : outer.isItalic || /^(?:i|em)$/.test(tag),
+    isUnderlined: outer.isUnderlined || (decoration?.includes("underline") ?? (tag === "u" || isLink)),
+    isStruck: outer.isStruck || (decoration?.includes("line-through") ?? /^(?:s|strike|del)$/.test(tag)),
+    family: properties.get("font-family") ?? properties.get("face") ?? codeFamily ?? outer.family,
+    lineHeight: lineHeightOf(properties.get("line-height"), size) ?? outer.lineHeight,
+    background: isBlock(tag) ? undefined : (backgroundOf(properties) ?? outer.background),
+    ...(whiteSpace && { canWrap: !/^(?:pre|nowrap)$/.test(whiteSpace), keepsSpaces: whiteSpace.startsWith("pre") }),
     ...definedFields({ align }),
   };
 }
 
-function toPixels(length: string | undefined, outerSize: number): number | undefined {
-  const [, number, unit = ""] = /^(\d+(?:\.\d+)?)(px|pt|em|%)/.exec(length ?? "") ?? [];
-  const scales: Record<string, number> = { px: 1, pt: 4 / 3, em: outerSize, "%": outerSize / 100 };
-  return Number(number) * (scales[unit] ?? 0) || undefined;
+/** @param whole the length that an em or 100% stands for */
+export function toPixels(length: string | undefined, whole: number): number | undefined {
+  const [, number, unit = "px"] = /^(\d{1,5}(?:\.\d+)?)(px|pt|em|%)?(?![\w.])/.exec(length ?? "") ?? [];
+  const scales: Record<string, number> = { px: 1, pt: 4 / 3, em: whole, "%": whole / 100 };
+  return number === undefined ? undefined : Number(number) * (scales[unit] ?? 1);
 }
 
-export const isSameFont = (first: Font | undefined, second: Font | undefined): boolean =>
+const isDecorated = (font: Font | undefined): boolean =>
+  Boolean(font?.isItalic || font?.isUnderlined || font?.isStruck);
+
+const isSameFont = (first: Font | undefined, second: Font | undefined): boolean =>
   first?.size === second?.size && first?.isBold === second?.isBold && first?.color === second?.color;
 
 /**
@@ -114,10 +224,10 @@ export const isSameFont = (first: Font | undefined, second: Font | undefined): b
 export function toParagraphs(lines: readonly LabelLine[]): string {
   const pieces = lines.map(({ text, gap, fonts: [font] }, index) => {
     const before = lines[index - 1]?.fonts[0];
-    const isContinued = gap === 0 && isSameFont(font, before) && font?.isDecorated === before?.isDecorated;
+    const isContinued = gap === 0 && isSameFont(font, before) && isDecorated(font) === isDecorated(before);
     return (isContinued ? "\n" : "\n\n") + text;
   });
   return pieces.join("").trim();
 }
 
-export const htmlToText = (html: string): string => toParagraphs(readHtmlLines(html, defaultFont));
+export const htmlToText = (html: string): string => toParagraphs(readHtmlLabel(html, defaultFont).lines);

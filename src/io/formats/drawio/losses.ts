@@ -2,9 +2,9 @@ import { parseLink } from "#src/core/design/text/parse-link.ts";
 import type { Shape } from "../drawing/drawing.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 import type { Loss } from "../drawing/losses.ts";
-import { isTilted } from "../drawing/rotation.ts";
+import { isTilted, toTextAngle } from "../drawing/rotation.ts";
 import { isLinkedImage } from "./find-stencil-icon.ts";
-import { type Font, isSameFont } from "./html-to-text.ts";
+import type { Font } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
 import { findFigure } from "./shape-figures.ts";
 import { directionOf, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
@@ -46,9 +46,9 @@ export const losses: readonly Loss<ShownCell>[] = [
     applies: ({ cell, shape }) => shape !== undefined && isTurned(cell, shape),
   },
   {
-    noun: "rotated label",
+    noun: "rotated line label",
     outcome: "drawn level",
-    applies: ({ cell, shape }) => cell.label !== "" && shape?.appearance?.textAngle !== undefined,
+    applies: ({ cell, isOnLine }) => isOnLine && cell.label !== "" && toTextAngle(rotationOf(cell.style)) !== undefined,
   },
   {
     noun: "line",
@@ -66,9 +66,9 @@ export const losses: readonly Loss<ShownCell>[] = [
     applies: ({ cell, shape }) => shape !== undefined && opacityOf(cell.style, "fill") % 1 > 0,
   },
   {
-    noun: "label",
+    noun: "line label",
     outcome: "drawn without italics, underlining, or mixed formatting",
-    applies: ({ cell }) => fontsOf(cell).some(({ isDecorated }) => isDecorated) || hasMixedFonts(cell),
+    applies: ({ cell, isOnLine }) => (cell.isEdge || isOnLine) && !isPlain(fontsOf(cell)),
   },
   {
     noun: "label",
@@ -92,7 +92,7 @@ export const losses: readonly Loss<ShownCell>[] = [
 ];
 
 /** Other fonts look like Plimsoll's. */
-const distinctFamilies = /courier|mono|console|times|georgia|garamond|comic|architects|hand|^serif/i;
+const distinctFamilies = /times|georgia|garamond|comic|architects|hand|^serif/i;
 
 const isTraced = ({ style }: Cell): boolean => findFigure(style, "body") !== undefined;
 
@@ -118,9 +118,9 @@ function isTurned(cell: Cell, { form, artwork }: Shape): boolean {
   return isFlipped || isTilted(degrees) || Math.round((degrees + directionOf(style)) / 90) % 4 !== 0;
 }
 
-/** A name and the text below it can differ, but neither can have several fonts. */
-function hasMixedFonts({ labelLines }: Cell): boolean {
-  const isUniform = (fonts: readonly Font[]): boolean => fonts.every((font) => isSameFont(font, fonts[0]));
-  const [name, ...rest] = labelLines.map(({ fonts }) => fonts);
-  return !isUniform(name ?? []) || !isUniform(rest.flat());
+function isPlain(fonts: readonly Font[]): boolean {
+  const styles = new Set(fonts.map(({ size, color, isBold }) => `${size} ${color} ${isBold}`));
+  return (
+    styles.size <= 1 && !fonts.some(({ isItalic, isUnderlined, isStruck }) => isItalic || isUnderlined || isStruck)
+  );
 }

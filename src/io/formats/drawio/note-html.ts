@@ -1,5 +1,7 @@
+import { type AppliedText, runTextsOf } from "#src/core/design/geometry/exact-text.ts";
 import { type Block, type Span, textOf } from "#src/core/design/text/markdown.ts";
-import { escapeXml } from "../../svg/svg-text.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { escapeXml, num } from "../../svg/svg-text.ts";
 import { bulletOf } from "../note-text.ts";
 import { htmlToText } from "./html-to-text.ts";
 
@@ -26,6 +28,22 @@ function spansHtml(spans: readonly Span[]): string {
     return tag ? `<${tag}>${html}</${tag}>` : html;
   });
   return pieces.join("");
+}
+
+/** Writes an imported text with the font of each run. */
+export function toRunsHtml(drawn: AppliedText): string {
+  const texts = runTextsOf(drawn);
+  const spans = drawn.layout.runs.map(({ size = 1, bold, italic, monospace, color }, index) => {
+    const font = [
+      `font-size:${num(size * drawn.fontSize)}px`,
+      `font-weight:${bold ? "bold" : "normal"}`,
+      italic && "font-style:italic",
+      monospace && "font-family:monospace",
+      color && drawn.hasColors && `color:${color}`,
+    ];
+    return `<span style="${joinNonEmpty(font, ";")}">${escapeXml(texts[index] ?? "").replaceAll("\n", "<br>")}</span>`;
+  });
+  return spans.join("");
 }
 
 /** Reads an exported note's label, with the Markdown for its bold text, code, and table cells. */

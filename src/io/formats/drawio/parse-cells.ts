@@ -2,7 +2,7 @@ import type { XmlElement } from "@rgrove/parse-xml";
 import { keyBy } from "#src/core/util/collections.ts";
 import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, tryParseJson } from "../../import/json-source.ts";
-import { type LabelLine, readHtmlLines, toParagraphs } from "./html-to-text.ts";
+import { type LabelElement, type LabelLine, readHtmlLabel, readPlainLabel, toParagraphs } from "./html-to-text.ts";
 import { fromNoteHtml } from "./note-html.ts";
 import { childrenOf, type Page } from "./parse-pages.ts";
 import { type CellStyle, fontOf, parseStyle } from "./style-table.ts";
@@ -14,6 +14,7 @@ export interface Cell {
   readonly label: string;
   /** The label as it's displayed. */
   readonly labelLines: readonly LabelLine[];
+  readonly labelRoot: LabelElement;
   /** Any kind of address, so it needs validation. */
   readonly link: string | undefined;
   readonly hasImageInLabel: boolean;
@@ -77,14 +78,15 @@ function parseCell(element: XmlElement, lineageOf: LineageOf, pageName: string):
   const filled = placeholders === "1" ? fillPlaceholders(stored, lineageOf(element), pageName) : stored;
   const isHtml = style.get("html") === "1" || (style.get("html") !== "0" && style.get("whiteSpace") === "wrap");
   const font = fontOf(style, edge === "1");
-  const plainLines = () => filled.split("\n").map((text) => ({ text, fonts: [font], gap: 0 }));
-  const labelLines = filled.trim() === "" ? [] : isHtml ? readHtmlLines(filled, font) : plainLines();
+  const { lines, root: labelRoot } = isHtml ? readHtmlLabel(filled, font) : readPlainLabel(filled, font);
+  const labelLines = filled.trim() === "" ? [] : lines;
   const htmlText = isHtml && ("type" in asRecord(record) ? fromNoteHtml(filled) : toParagraphs(labelLines));
   const plainText = plimsoll === undefined ? filled.trim() : filled;
   const linkInLabel = isHtml ? /<a\s[^<>]*?href="([^"]*)"/.exec(filled)?.[1] : undefined;
   return {
     label: htmlText === false ? plainText : htmlText,
     labelLines,
+    labelRoot,
     link: link ?? (linkInLabel && decodeEntities(linkInLabel)),
     hasImageInLabel: isHtml && filled.includes("<img"),
     record,

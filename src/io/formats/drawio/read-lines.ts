@@ -10,13 +10,13 @@ import {
   zeroPoint,
 } from "#src/core/design/geometry/box.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
+import { rotate, turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { type Side, sides } from "#src/core/design/style/style.ts";
 import { definedFields, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { type Line, type LineEnd, type LineText, toCoordinate } from "../drawing/drawing.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
-import { rotate } from "../drawing/geometry.ts";
-import { sideAt, turnBox, turnPoint } from "../drawing/rotation.ts";
+import { sideAt, turnPoint } from "../drawing/rotation.ts";
 import { isMarker } from "../drawing/split-label.ts";
 import type { Cell } from "./parse-cells.ts";
 import { childrenOf } from "./parse-pages.ts";

@@ -1,11 +1,12 @@
 import { type Box, centerOf, containsPoint, expandBox } from "#src/core/design/geometry/box.ts";
+import { turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { parseLink } from "#src/core/design/text/parse-link.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { asRecord } from "../../import/json-source.ts";
 import { type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
-import { sideAt, turnBox, turnPoint } from "../drawing/rotation.ts";
+import { sideAt, turnPoint } from "../drawing/rotation.ts";
 import { textPadding } from "../drawing/text-offset.ts";
 import { findIconWords } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";

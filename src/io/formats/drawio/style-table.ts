@@ -1,3 +1,4 @@
+import { quarterTurnsOf } from "#src/core/design/geometry/turn-box.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
 import { verticalAligns } from "#src/core/design/style/style.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -6,8 +7,7 @@ import { toCoordinate } from "../drawing/drawing.ts";
 import { type DrawnStyle, fontSizes, fromNative, type StyleTable, toFontSize } from "../drawing/drawn-style.ts";
 import { mixColors, toExactColor } from "../drawing/exact-color.ts";
 import { shapeColor } from "../drawing/nearest-color.ts";
-import { quarterTurnsOf } from "../drawing/rotation.ts";
-import type { Font } from "./html-to-text.ts";
+import { defaultFont, type Font } from "./html-to-text.ts";
 
 export type CellStyle = ReadonlyMap<string, string>;
 
@@ -109,10 +109,14 @@ export function fontOf(style: CellStyle, isEdge: boolean): Font {
   const fontStyle = toCoordinate(style.get("fontStyle"));
   const opacity = opacityOf(style, "text");
   return {
+    ...defaultFont,
     size: toFontSize(toCoordinate(style.get("fontSize")) || (isEdge ? 11 : 12)),
     color: toExactColor(style.get("noLabel") === "1" ? "none" : style.get("fontColor"), opacity) ?? "#000000",
     isBold: fontStyle % 2 === 1,
-    isDecorated: fontStyle > 1,
+    isItalic: (fontStyle & 2) !== 0,
+    isUnderlined: (fontStyle & 4) !== 0,
+    isStruck: (fontStyle & 8) !== 0,
+    canWrap: style.get("whiteSpace") === "wrap",
     family: style.get("fontFamily") ?? "",
   };
 }

@@ -1,11 +1,10 @@
 import type { Position } from "#src/core/design/document.ts";
 import { type Box, centerOf, type Size } from "#src/core/design/geometry/box.ts";
 import { curvePoint } from "#src/core/design/geometry/shape-outline.ts";
+import { rotate, turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Stroke } from "../drawing/drawing.ts";
 import type { DrawnStyle } from "../drawing/drawn-style.ts";
-import { rotate } from "../drawing/geometry.ts";
-import { turnBox } from "../drawing/rotation.ts";
 import { type CellStyle, directionOf, rotationOf } from "./style-table.ts";
 
 export interface Contour {

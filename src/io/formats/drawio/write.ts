@@ -13,11 +13,11 @@ import { diagramName } from "../../svg/view-labels.ts";
 import { recordOf } from "../apply-style-edits.ts";
 import { type DrawnStyle, toNative } from "../drawing/drawn-style.ts";
 import { anchorOf, buildExportCanvas, type ExportArrow, sidesOf } from "../export-canvas.ts";
-import { describeExportLosses } from "../export-losses.ts";
+import { describeExportLosses, hasFormatting } from "../export-losses.ts";
 import { type ExportShape, fillOf, inkOf, splitText } from "../export-shapes.ts";
 import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
-import { toNoteHtml } from "./note-html.ts";
+import { toNoteHtml, toRunsHtml } from "./note-html.ts";
 import { baseSpacing } from "./place-label.ts";
 import { toStrokeStyle } from "./read-stroke.ts";
 import { outlines, parseStyle, readStyle, styleTable } from "./style-table.ts";
@@ -44,6 +44,9 @@ const lineDescriptions = {
   double: "Replication",
   dotted: "Connection without traffic",
 } as const;
+
+/** The only angle that draw.io can give a label without turning its shape. */
+const verticalAngle = -90;
 
 const outsideLabels: Readonly<Record<Side, object>> = {
   top: { verticalLabelPosition: "top", verticalAlign: "bottom" },
@@ -85,6 +88,11 @@ function toPageLink(link: string | undefined, pages: readonly Design[]): string 
 
 export function describeDrawioLosses({ design, diagrams = allDiagrams(design) }: ExportInput): string[] {
   return describeExportLosses(diagrams[0] ?? design, [
+    {
+      noun: "rotated label",
+      outcome: "exported level",
+      applies: ({ item }) => "textAngle" in item && item.textAngle !== 0 && item.textAngle !== verticalAngle,
+    },
     {
       noun: "link",
       outcome: "left out, because the file has no page for the view",
@@ -162,6 +170,7 @@ const roundedBy = (radius: number): object => ({ rounded: 1, absoluteArcSize: 1,
 function htmlLabelOf(shape: ExportShape): string | undefined {
   const { form, label, text } = shape;
   if (text === undefined) return form === "note" || form === "text" ? toNoteHtml(parseNote(label)) : undefined;
+  if (text.drawn && hasFormatting(text.drawn.layout)) return toRunsHtml(text.drawn);
   const blocks = splitText(shape);
   const { fontSize, bold = false } = shape.style;
   if (blocks.every(({ size, isBold }) => size === fontSize && isBold === bold)) return undefined;
@@ -181,7 +190,8 @@ function placeText({ form, text, style }: ExportShape): object {
   const { x, y } = textOffset ?? zeroPoint;
   const placed = { verticalAlign: verticalAlign ?? "middle", ...(nameSide !== "none" && outsideLabels[nameSide]) };
   const base = baseSpacing[placed.verticalAlign];
-  return { ...placed, spacing: 2, spacingLeft: x, spacingRight: -x, spacingTop: y - base, spacingBottom: -y - base };
+  const spacing = { spacing: 2, spacingLeft: x, spacingRight: -x, spacingTop: y - base, spacingBottom: -y - base };
+  return { ...placed, ...spacing, ...(text.angle === verticalAngle && { horizontal: 0 }) };
 }
 
 function artworkOf({ url, points, box, style: { color } }: ExportShape): object {

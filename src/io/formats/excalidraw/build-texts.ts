@@ -1,6 +1,7 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import { type Box, boxAround, centerOf } from "#src/core/design/geometry/box.ts";
 import { exactFont } from "#src/core/design/geometry/exact-text.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { rotate, turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
@@ -51,12 +52,17 @@ export function element(id: string, type: string, { x, y, width, height }: Box, 
 export function buildExactTexts(shape: ExportShape) {
   const { key, style, text } = shape;
   if (text === undefined) return [];
-  let y = text.area.y;
+  const { angle: degrees = 0 } = text;
+  const angle = (((degrees + 360) % 360) * Math.PI) / 180;
+  const area = turnBox(text.area, degrees);
+  let y = area.y;
   return splitText(shape).map(({ source, lines, size }, index) => {
-    const box = { ...text.area, y, height: lines.length * size * exactFont.lineHeight };
+    const level = { ...area, y, height: lines.length * size * exactFont.lineHeight };
+    const box = angle === 0 ? level : boxAround(rotate(centerOf(level), centerOf(area), angle), level);
     y += box.height;
     return {
       ...element(`${key}-text${index || ""}`, "text", box, style),
+      angle,
       text: lines.join("\n"),
       originalText: source,
       containerId: key,

@@ -4,7 +4,7 @@ import type { StyledItem } from "#src/core/design/style/item-style.ts";
 import { type Block, parseNote } from "#src/core/design/text/markdown.ts";
 import { linkedViewId } from "#src/core/design/text/parse-link.ts";
 import { describeLosses, type Loss } from "../drawing/losses.ts";
-import { describeExportLosses, type ExportedItem } from "../export-losses.ts";
+import { describeExportLosses, type ExportedItem, hasFormatting } from "../export-losses.ts";
 import type { ExportInput } from "../formats.ts";
 
 /** Everything visible in a design that only Excalidraw can't show, with the most noticeable first. */
@@ -19,7 +19,10 @@ const losses: readonly Loss<ExportedItem>[] = [
   {
     noun: "label",
     outcome: "exported without bold text or other formatting",
-    applies: ({ item }) => ("bold" in item && item.bold === true) || hasMarkdownStyles(item),
+    applies: ({ item }) =>
+      ("bold" in item && item.bold === true) ||
+      hasMarkdownStyles(item) ||
+      ("drawnText" in item && item.drawnText !== undefined && hasFormatting(item.drawnText)),
   },
   {
     noun: "wide line",

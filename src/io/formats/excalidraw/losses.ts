@@ -1,12 +1,13 @@
+import { quarterTurnsOf } from "#src/core/design/geometry/turn-box.ts";
 import { asList, asString } from "../../import/json-source.ts";
 import { toCoordinate } from "../drawing/drawing.ts";
 import type { Loss } from "../drawing/losses.ts";
-import { isTilted, quarterTurnsOf, toTextAngle } from "../drawing/rotation.ts";
+import { isTilted } from "../drawing/rotation.ts";
 import type { Element } from "./parse-elements.ts";
 import { isHatched } from "./style-table.ts";
 
-/** Helvetica, Nunito, and Liberation Sans, which look like Plimsoll's font. */
-const plainFonts: readonly unknown[] = [undefined, 2, 6, 9];
+/** Helvetica, Cascadia, Nunito, and Liberation Sans, which look like Plimsoll's fonts. */
+const plainFonts: readonly unknown[] = [undefined, 2, 3, 6, 9];
 
 const isOutline = ({ type }: Element): boolean => /^(?:rectangle|ellipse|diamond)$/.test(type);
 
@@ -16,11 +17,6 @@ export const losses: readonly Loss<Element>[] = [
     noun: "embedded web page",
     outcome: "drawn as an empty box",
     applies: ({ type }) => type === "embeddable" || type === "iframe",
-  },
-  {
-    noun: "rotated label",
-    outcome: "drawn level",
-    applies: (element) => element.text !== "" && toTextAngle((element.label ?? element).degrees) !== undefined,
   },
   {
     noun: "translucent shape",

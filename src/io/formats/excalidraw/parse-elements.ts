@@ -2,6 +2,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { rotate, turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { parseLink } from "#src/core/design/text/parse-link.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { keyBy } from "#src/core/util/collections.ts";
@@ -18,8 +19,6 @@ import {
 } from "../../import/json-source.ts";
 import { errorOnLine } from "../../import/read-error.ts";
 import { maxElements, toCoordinate } from "../drawing/drawing.ts";
-import { rotate } from "../drawing/geometry.ts";
-import { turnBox } from "../drawing/rotation.ts";
 import { cropImage } from "./crop-image.ts";
 import { decodeScene } from "./decode-scene.ts";
 

@@ -9,15 +9,17 @@ import {
   pointBox,
   rightOf,
 } from "#src/core/design/geometry/box.ts";
+import { rotate, turnBox } from "#src/core/design/geometry/turn-box.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { asRecord, asString } from "../../import/json-source.ts";
 import { type Shape, type Stroke, toCoordinate } from "../drawing/drawing.ts";
 import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
-import { distanceToBox, rotate } from "../drawing/geometry.ts";
+import { distanceToBox } from "../drawing/geometry.ts";
 import { shapeColor } from "../drawing/nearest-color.ts";
-import { isTilted, toTextAngle, turnBox } from "../drawing/rotation.ts";
+import { isTilted, toTextAngle } from "../drawing/rotation.ts";
 import { textOffsetTo, textPadding } from "../drawing/text-offset.ts";
 import { curveThrough } from "../drawing/trace-course.ts";
+import { layOutText } from "./lay-out-text.ts";
 import { customDataOf, type Element } from "./parse-elements.ts";
 import { fontSizeOf, readPaint, readStyle, toolDefaults } from "./style-table.ts";
 
@@ -75,7 +77,7 @@ export function readShape(element: Element): Shape | undefined {
     ...(record === undefined
       ? { label: text.trim(), style: chosenStyle(style, toolDefaults) }
       : { label: text, record, style: { ...style, size, ...definedFields({ link }) } }),
-    // Plimsoll's font is narrower, so it would wrap a text at other words.
+    // The `text` field has the line breaks that Excalidraw shows.
     text: lettering && (isText || !record) ? asString(lettering.fields["text"]).trimEnd() || text : undefined,
     form,
     box,
@@ -91,7 +93,8 @@ export function readShape(element: Element): Shape | undefined {
 }
 
 /** Returns the style that draws a text element at `letters`, as the text of a box. */
-export function readTextStyle({ fields, degrees }: Element, letters: Box, box: Box): DrawnStyle {
+export function readTextStyle(element: Element, letters: Box, box: Box): DrawnStyle {
+  const { fields, degrees } = element;
   const isBound = Boolean(fields["containerId"]);
   const { align = "left", verticalAlign: stored = "middle" } = readStyle(fields);
   const verticalAlign = isBound ? stored : "middle";
@@ -104,7 +107,13 @@ export function readTextStyle({ fields, degrees }: Element, letters: Box, box: B
   const isCentered = isBound && align === "center" && verticalAlign === "middle";
   const textOffset = isCentered ? undefined : textOffsetTo(levelLetters, level, { align, verticalAlign });
   const isWrapped = isBound && asString(fields["originalText"] ?? fields["text"]) !== asString(fields["text"]);
-  return { align, verticalAlign, ...(!isWrapped && { noWrap: true }), ...definedFields({ textAngle, textOffset }) };
+  return {
+    align,
+    verticalAlign,
+    ...(!isWrapped && { noWrap: true }),
+    ...definedFields({ textAngle, textOffset }),
+    ...layOutText(element),
+  };
 }
 
 /** A radius is a quarter of the shorter side. The newer, adaptive type limits it. */

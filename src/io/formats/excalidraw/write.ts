@@ -108,7 +108,7 @@ function buildBody(shape: ExportShape) {
 /** Excalidraw puts bound text at its own position, and grows a shape around it. */
 function canBindText({ form, text, style, box, badge }: ExportShape): boolean {
   if (text === undefined) return !(form === "zone" && badge !== undefined);
-  return form !== "image" && style.textOffset === undefined && containsBox(box, text.area);
+  return form !== "image" && (style.textOffset ?? text.angle) === undefined && containsBox(box, text.area);
 }
 
 function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileData: object): readonly Box[] {
@@ -116,7 +116,12 @@ function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileD
   const texts = shape.text ? buildExactTexts(shape) : buildTexts(shape, box, form);
   const [text] = texts;
   const { body, polygons } = buildBody(shape);
-  const isBare = form === "text" && text !== undefined && texts.length === 1 && body.backgroundColor === "transparent";
+  const isBare =
+    form === "text" &&
+    !shape.text?.angle &&
+    text !== undefined &&
+    texts.length === 1 &&
+    body.backgroundColor === "transparent";
   const bareBox = shape.text || !text ? {} : { ...box, width: Math.max(box.width, text.width) };
   const main = isBare ? { ...text, ...bareBox, id: key, containerId: null, autoResize: false } : body;
   const isBound = !isBare && texts.length === 1 && canBindText(shape);

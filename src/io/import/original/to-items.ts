@@ -40,9 +40,9 @@ export function withAppearance(
 
 /** An icon has its own colors, so these are for its text. */
 function iconStyleOf({ style, captionStyle }: DrawnAppearance, canvas: CanvasTransform): Omit<DrawnBoxStyle, "color"> {
-  const { fontSize, descriptionSize, textColor, bold, noWrap, zIndex } = style;
+  const { fontSize, descriptionSize, textColor, bold, noWrap, textAngle, drawnText, zIndex } = style;
   return canvas.style({
-    ...definedFields({ fontSize, descriptionSize, textColor, bold, noWrap, zIndex }),
+    ...definedFields({ fontSize, descriptionSize, textColor, bold, noWrap, textAngle, drawnText, zIndex }),
     ...captionStyle,
   });
 }
