@@ -3,7 +3,7 @@ import { textChecksum } from "#src/core/design/geometry/exact-text.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { DrawnText, TextFill, TextRun } from "#src/core/design/style/style.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { DrawnStyle } from "./drawn-style.ts";
 
 /** The pieces of a text, with lengths in pixels. */
@@ -40,7 +40,7 @@ export function drawnTextField(
 ): { readonly drawnText?: DrawnText } {
   const isTooLong = text.length > limits.textFieldLength || Math.max(runs.length, fills.length) > limits.textPieces;
   if (fontSize === undefined || runs.length === 0 || isTooLong) return {};
-  const toEms = (length: number, min = 0): number => roundToDigits(clamp(length / fontSize, min, maxEms), 2) || 0;
+  const toEms = (length: number, min = 0): number => Math.round(100 * clamp(length / fontSize, min, maxEms)) / 100 || 0;
   const place = ({ x, y, width, color }: TextRun | TextFill) => ({
     x: toEms(x - letters.x, -maxEms),
     y: toEms(y - letters.y, -maxEms),

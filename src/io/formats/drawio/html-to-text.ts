@@ -18,7 +18,7 @@ export interface Font {
   readonly keepsSpaces?: boolean;
   /** The color that highlights the letters. */
   readonly background?: string | undefined;
-  /** Set if the HTML overrides the label's alignment. */
+  /** The alignment of the enclosing block. */
   readonly align?: string;
 }
 
@@ -119,7 +119,7 @@ export function readHtmlLabel(html: string, baseFont: Font): Label {
       const words = decodeEntities(token);
       const isBlank = words.trim() === "";
       const isSkipped = isBlank && (breaks > 0 || lines.length === 0);
-      if (!isSkipped && prefix.trim() !== "") parent.children.push({ text: prefix, font, isMarker: true });
+      if (!isSkipped && prefix.trim() !== "") parent.children.push(toMarker(prefix, open, font));
       parent.children.push({ text: words, font });
       if (isSkipped) continue;
       const line = (breaks === 0 && lines.at(-1)) || { text: "", fonts: [], gap: Math.max(0, breaks - 1) };
@@ -131,6 +131,11 @@ export function readHtmlLabel(html: string, baseFont: Font): Label {
     }
   }
   return { lines, root };
+}
+
+/** A marker has the font of its list item, not that of the first word. */
+function toMarker(text: string, open: readonly LabelElement[], wordFont: Font): LabelText {
+  return { text, font: open.findLast(({ tag }) => tag === "li")?.font ?? wordFont, isMarker: true };
 }
 
 function openElement(open: LabelElement[], parent: LabelElement, tag: string, attributes: string): void {

@@ -62,7 +62,7 @@ export function placeLabel(cell: Cell, box: Box): PlacedLabel {
   const blockAlign = toAlign(style.get("align")) ?? "center";
   const outer = labelAreaOf(cell, level);
   const area = fillsWidth(style) ? outer : withSpacing(outer, style, verticalAlign);
-  const { lettering, size, isWrapped } = layOutLabel(cell, blockAlign, area, wrapWidthOf(style, outer, area));
+  const { lettering, size, isWrapped } = layOutLabel(cell, area, wrapWidthOf(style, outer, area));
   const block = alignIn(area, size, { align: blockAlign, verticalAlign });
   const covered = coveredBy(lettering);
   const letters = moveBox(covered, block);
@@ -96,8 +96,7 @@ function wrapWidthOf(style: CellStyle, outer: Box, area: Box): number {
 }
 
 /** A label is only as wide as its content, unless it wraps or fills its shape. */
-function layOutLabel({ style, labelRoot }: Cell, align: string, area: Box, wrapWidth: number) {
-  const root = { ...labelRoot, font: { ...labelRoot.font, align } };
+function layOutLabel({ style, labelRoot: root }: Cell, area: Box, wrapWidth: number) {
   const trial = layOutHtml(root, { width: wrapWidth });
   const isFull = fillsWidth(style) || trial.isWrapped;
   const width = fillsWidth(style) ? wrapWidth : Math.max(trial.width, isFull ? wrapWidth : 0);

@@ -116,6 +116,7 @@ export function fontOf(style: CellStyle, isEdge: boolean): Font {
     isItalic: (fontStyle & 2) !== 0,
     isUnderlined: (fontStyle & 4) !== 0,
     isStruck: (fontStyle & 8) !== 0,
+    align: style.get("align") ?? "center",
     canWrap: style.get("whiteSpace") === "wrap",
     family: style.get("fontFamily") ?? "",
   };

@@ -62,6 +62,15 @@ describe("draw.io", () => {
     expect(caption[0]?.left).toEqual(near(107));
   });
 
+  test("gives a long line its width in Helvetica", () => {
+    expect(runsOf(importLabel("0".repeat(28), "", 400))[0]?.width).toEqual(near(28 * 0.556 * 16));
+  });
+
+  test("centers each block of a centered label", () => {
+    const runs = runsOf(importLabel("Web application<div>Java</div>"));
+    expect(runs.map(({ left, width }) => left + width / 2)).toEqual([near(100), near(100)]);
+  });
+
   test("indents a list, and hangs its bullets", () => {
     const [bullet, first, second] = runsOf(
       importLabel("<ul><li>Retries requests indefinitely</li></ul>", "align=left"),
