@@ -1,13 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
-import {
-  exactLabelShape,
-  type LabelShape,
-  labelScaleOf,
-  labelShapes,
-  stepSize,
-} from "#src/core/design/geometry/label-shapes.ts";
+import { type ExactText, exactTextOfLine } from "#src/core/design/geometry/exact-text.ts";
+import { type LabelShape, labelScaleOf, labelShapes, stepSize } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { pointAt } from "#src/core/design/geometry/polyline.ts";
 import { drawnStepOf, shownName } from "#src/core/design/names.ts";
@@ -26,8 +21,8 @@ export interface EdgeLabel {
   readonly at: number | undefined;
   readonly scale: number;
   readonly stepScale: number;
-  /** True if the text is only a name with an exact font size. */
-  readonly isExact?: boolean;
+  /** Set if the text is only a name with an exact font size. */
+  readonly exact?: ExactText;
   /** True if the text is only a rate, which the cards also show. */
   readonly isOptional?: boolean;
 }
@@ -58,15 +53,15 @@ export function edgeLabel(
   const step = stepOfEdges(design, merged ?? [edge]);
   if (text + step === "") return null;
   // An exact size applies to the author's text, and not to what the analysis adds.
-  const { fontSize, ...unsized } = edge;
-  const isExact = fontSize !== undefined && text === name;
+  const { fontSize: _, ...unsized } = edge;
+  const exact = text === name ? exactTextOfLine(edge, text) : undefined;
   return {
-    ...(isExact && { isExact }),
+    ...(exact && { exact }),
     text,
     name: edge.name,
     step,
     at: edge.labelAt,
-    scale: labelScaleOf(isExact ? edge : unsized, minScale),
+    scale: labelScaleOf(exact ? edge : unsized, minScale),
     stepScale: labelScaleOf(edge, minStepScale),
     isOptional: options.isQuiet && label === "",
   };
@@ -81,8 +76,11 @@ export function stepOfEdges(design: Design, edges: readonly DesignEdge[]): strin
 }
 
 export function edgeLabelShapes(label: EdgeLabel): readonly LabelShape[] {
-  const { text, name, step, at, scale, stepScale, isOptional } = label;
-  if (label.isExact) return [{ ...exactLabelShape(text, scale), at, ...(step && { disc: stepSize(step, stepScale) }) }];
+  const { text, name, step, at, scale, stepScale, isOptional, exact } = label;
+  if (exact !== undefined) {
+    const { width, height } = exact.area;
+    return [{ lines: [text], width, height, scale, exact, at, ...(step && { disc: stepSize(step, stepScale) }) }];
+  }
   const shapes = text === "" ? [{ lines: [], width: 0, height: 0, scale }] : labelShapes(text, scale, name);
   if (step === "") return shapes.map((shape) => ({ ...shape, at, ...(isOptional && { isOptional }) }));
   // The text beside a disc has no chip, so it needs less padding.

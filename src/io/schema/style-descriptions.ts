@@ -5,16 +5,7 @@ const sharedKeys = {
   strokeColor: 'Exact color of the line or border in the light theme, or "none".',
 };
 
-const boxKeys = {
-  ...sharedKeys,
-  align: "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.",
-  verticalAlign: "Vertical alignment of the text. Default: middle in a shape, and top elsewhere.",
-  bold: "If true, text that has a fontSize is bold. Default: false.",
-  descriptionSize: "Exact size of the description, or of an annotation's text after its first line. Default: fontSize.",
-  noWrap: "If true, text that has a fontSize breaks only at its own line breaks. Default: false.",
-  textOffset: "Distance that text with a fontSize moves from its aligned position, in canvas units.",
-  "textOffset.x": "Distance to the right.",
-  "textOffset.y": "Distance down.",
+const letteringKeys = {
   textAngle: "Rotation of text that has a fontSize, in degrees clockwise. Default: 0.",
   drawnText: "Lines and fonts of an imported text, until the text changes. Lengths are multiples of fontSize.",
   "drawnText.checksum": "Checksum of the text that the layout applies to.",
@@ -36,7 +27,20 @@ const boxKeys = {
   "drawnText.fills.width": "Width of the rectangle.",
   "drawnText.fills.height": "Height of the rectangle.",
   "drawnText.fills.color": "Exact color of the rectangle. Default: textColor.",
-  fillColor: 'Exact color of the fill in the light theme, or "none".',
+  fillColor: 'Exact color of the fill, or behind a line\'s label, in the light theme, or "none".',
+};
+
+const boxKeys = {
+  ...sharedKeys,
+  align: "Horizontal alignment of the text. Default: center in a shape, and left elsewhere.",
+  verticalAlign: "Vertical alignment of the text. Default: middle in a shape, and top elsewhere.",
+  bold: "If true, text that has a fontSize is bold. Default: false.",
+  descriptionSize: "Exact size of the description, or of an annotation's text after its first line. Default: fontSize.",
+  noWrap: "If true, text that has a fontSize breaks only at its own line breaks. Default: false.",
+  textOffset: "Distance that text with a fontSize moves from its aligned position, in canvas units.",
+  "textOffset.x": "Distance to the right.",
+  "textOffset.y": "Distance down.",
+  ...letteringKeys,
   strokeWidth: "Width of the border, in canvas units.",
   cornerRadius: "Radius of a rectangle's corners, or vertical radius of a cylinder's cap, in canvas units.",
   zIndex: "Stacking order of overlapping items. A higher number is in front.",
@@ -68,6 +72,7 @@ const lineKeys = {
   "course.labelOffset.x": "Distance to the right.",
   "course.labelOffset.y": "Distance down.",
   "course.layer": "Puts the line in front of the shapes that it crosses, or behind them.",
+  ...letteringKeys,
   exactStroke: "Exact stroke from an imported drawing, in canvas units. It outranks weight, dash, and heads.",
   "exactStroke.width": "Width of the line, or of a band's border.",
   "exactStroke.cornerRadius": "Radius of the line's corners. Default: 12.",

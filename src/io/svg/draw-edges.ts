@@ -1,5 +1,6 @@
 import { type EdgeLabel, edgeLabelShapes, labelAnchor } from "#src/analysis/appearance/edge-label.ts";
 import { labelInk, lineLayer, visiblePoints } from "#src/analysis/appearance/line-appearance.ts";
+import { exactLabelMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
 import { lineMarks } from "#src/analysis/appearance/marks/line-marks.ts";
 import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
 import { type DiagramPalette, resolveColor } from "#src/analysis/appearance/palette.ts";
@@ -81,12 +82,11 @@ function drawLabel(
 ): string {
   const { lines, scale } = shape;
   const ink = resolveColor(labelInk(edge), palette);
+  if (shape.exact) return marksToSvg(exactLabelMarks(shape.exact, center, ink, edge.fillColor ?? "canvas", palette));
   const size = labelFont.size * scale;
   const middleOf = (line: number): number => center.y + (line - (lines.length - 1) / 2) * labelFont.lineHeight * scale;
   const box = boxAround(center, shape);
-  const background = shape.isExact
-    ? svgRect(box, 0, `fill="${palette.canvas}"`)
-    : svgRect(box, 11 * scale, `fill="${palette.panel}" stroke="${palette.line}"`);
+  const background = svgRect(box, 11 * scale, `fill="${palette.panel}" stroke="${palette.line}"`);
   return [
     "<g>",
     step === "" ? background : "",

@@ -2,8 +2,8 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { joinNonEmpty, maxOf, sumBy } from "#src/core/util/collections.ts";
 import type { Annotation, DesignNode } from "../document.ts";
 import { shownName } from "../names.ts";
-import type { DrawnText, ExactBoxStyle, NameSide, Side, Style } from "../style/style.ts";
-import { type Box, boxAround, centerOf, type Size, zeroPoint } from "./box.ts";
+import type { DrawnText, ExactBoxStyle, LineStyle, NameSide, Side, Style } from "../style/style.ts";
+import { type Box, boxAround, centerOf, pointBox, type Size, zeroPoint } from "./box.ts";
 import { safetyFactor, textWidth } from "./text-width.ts";
 import { rotate, turnBox } from "./turn-box.ts";
 import { breakLines, breakPolicies } from "./wrap-text.ts";
@@ -132,4 +132,12 @@ export function exactTextOf(annotation: Annotation, box: Box): ExactText | undef
   if (fontSize === undefined) return undefined;
   const [first, ...others] = text.split("\n");
   return layOut({ ...annotation, fontSize }, first, others.length === 0 ? undefined : others.join("\n"), box);
+}
+
+/** Lays out a line's label around the origin. Returns undefined if it has no exact font size. */
+export function exactTextOfLine(line: LineStyle, text: string): ExactText | undefined {
+  const { fontSize } = line;
+  if (fontSize === undefined) return undefined;
+  const style = { ...line, fontSize, align: "center", verticalAlign: "middle", noWrap: true } as const;
+  return layOut(style, text, undefined, pointBox(zeroPoint));
 }

@@ -26,7 +26,7 @@ export function fitLabels(
 }
 
 function shrink(shape: LabelShape, factor: number): LabelShape {
-  if (shape.isExact) return shape;
+  if (shape.exact) return shape;
   const scale = Math.max(1, shape.scale * factor);
   const ratio = scale / shape.scale;
   return ratio === 1 ? shape : { ...shape, scale, width: shape.width * ratio, height: shape.height * ratio };

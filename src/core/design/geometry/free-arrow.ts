@@ -5,7 +5,7 @@ import { recordName } from "../names.ts";
 import { outlineOf } from "../style/shapes.ts";
 import { type Box, boxAround, expandBox, moveBox, pointBox, translate, zeroPoint } from "./box.ts";
 import { type EdgeRoute, lineRoute } from "./edge-routing.ts";
-import { exactFont } from "./exact-text.ts";
+import { type ExactText, exactTextOfLine } from "./exact-text.ts";
 import { endAtLabel, iconBoxOf, layoutIconLabel } from "./icon-box.ts";
 import { labelFont, labelScaleAt, labelScaleOf } from "./label-shapes.ts";
 import { type Polyline, pointAt } from "./polyline.ts";
@@ -52,18 +52,19 @@ interface ArrowLabel {
   readonly lines: readonly string[];
   readonly fontSize: number;
   readonly lineHeight: number;
+  readonly exact: ExactText | undefined;
 }
 
 export function arrowLabel(arrow: Annotation, points: Polyline, unitsPerPixel = 1): ArrowLabel | null {
   const text = arrow.text?.trim();
   if (!text) return null;
-  const maxWidth = arrow.fontSize === undefined ? maxLabelWidth : Number.POSITIVE_INFINITY;
-  const lines = wrapText(text, labelFont, maxWidth).flatMap((paragraph) => paragraph.lines);
+  const exact = exactTextOfLine(arrow, text);
+  const lines = wrapText(text, labelFont, maxLabelWidth).flatMap((paragraph) => paragraph.lines);
   const fontSize = labelFont.size * labelScaleOf(arrow, Math.min(3, labelScaleAt(unitsPerPixel)));
-  const lineHeight = (arrow.fontSize === undefined ? 1.4 : exactFont.lineHeight) * fontSize;
+  const lineHeight = 1.4 * fontSize;
   const size = { width: maxOf(lines, (line) => textWidth(line, fontSize)) + 8, height: lines.length * lineHeight };
   const center = translate(pointAt(points, arrow.labelAt ?? 0.5), arrow.course?.labelOffset ?? zeroPoint);
-  return { box: boxAround(center, size), lines, fontSize, lineHeight };
+  return { box: boxAround(center, exact?.area ?? size), lines, fontSize, lineHeight, exact };
 }
 
 /** Together, these boxes cover an arrow and its label. */

@@ -2,9 +2,10 @@ import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
 import type { LineStyle } from "../style/style.ts";
 import type { Size } from "./box.ts";
+import type { ExactText } from "./exact-text.ts";
 import { labelPhrases } from "./label-phrases.ts";
 import type { LabelSize } from "./place-labels.ts";
-import { safetyFactor, textWidth } from "./text-width.ts";
+import { textWidth } from "./text-width.ts";
 import { breakLines, breakPolicies, wrapParagraph } from "./wrap-text.ts";
 
 /** One way to wrap an edge label, with the resulting size. */
@@ -12,7 +13,8 @@ export interface LabelShape extends LabelSize {
   readonly lines: readonly string[];
   /** Scale factor relative to the base font size. */
   readonly scale: number;
-  readonly isExact?: boolean;
+  /** Set for a label with an exact font size, which has no chip. It's centered on the origin. */
+  readonly exact?: ExactText;
 }
 
 /** The padding includes the chip's border. */
@@ -35,13 +37,6 @@ const textScales = { small: 1, medium: 4 / 3, large: 11 / 6 } as const;
 
 export function labelScaleOf({ textSize = "small", fontSize }: LineStyle, minScale: number): number {
   return fontSize === undefined ? Math.max(textScales[textSize], minScale) : fontSize / labelFont.size;
-}
-
-/** A label with an exact font size has its own line breaks, and no chip. */
-export function exactLabelShape(text: string, scale: number): LabelShape {
-  const { lines, width, height } = shapeOf(text.split("\n"), scale);
-  const padding = { x: 2 * scale * labelFont.paddingX, y: 2 * scale * labelFont.paddingY };
-  return { lines, width: (width - padding.x) / safetyFactor, height: height - padding.y, scale, isExact: true };
 }
 
 /** Returns the scale that keeps a step's number 8 px on screen, unless its disc would cover the next connection. */

@@ -37,6 +37,12 @@ const drawnText = recordOf({
   fills: v.exactOptional(listOf(recordOf({ ...textPiece, height: extent }), limits.textPieces)),
 });
 
+const letteringFields = {
+  textAngle: v.exactOptional(numberIn({ least: -180, most: 180 })),
+  drawnText: v.exactOptional(drawnText),
+  fillColor: exactColor,
+};
+
 export const boxStyleFields = {
   textSize,
   align: v.exactOptional(choice(styleValues.align)),
@@ -47,9 +53,7 @@ export const boxStyleFields = {
   descriptionSize: fontSize,
   noWrap: optionalFlag,
   textOffset: v.exactOptional(recordOf({ x: coordinate, y: coordinate })),
-  textAngle: v.exactOptional(numberIn({ least: -180, most: 180 })),
-  drawnText: v.exactOptional(drawnText),
-  fillColor: exactColor,
+  ...letteringFields,
   strokeWidth: v.exactOptional(numberIn({ least: 0, most: 1000 })),
   cornerRadius: v.exactOptional(numberIn({ least: 0, most: limits.coordinate })),
   zIndex: v.exactOptional(integerIn({ least: 0, most: 1_000_000 })),
@@ -95,5 +99,6 @@ export const lineStyleFields = {
     }),
   ),
   exactStroke: v.exactOptional(exactStroke),
+  ...letteringFields,
   ...exactFields,
 };

@@ -149,8 +149,11 @@ export interface Course {
   readonly layer?: "front" | "back";
 }
 
+/** The fill is behind the label. Without one, the label only interrupts its line. */
+export type ExactLabelStyle = Pick<ExactBoxStyle, keyof ExactStyle | "textAngle" | "drawnText" | "fillColor">;
+
 /** How a connection or an arrow is drawn. */
-export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize">, ExactStyle {
+export interface LineStyle extends Style<"line" | "dash" | "weight" | "heads" | "textSize">, ExactLabelStyle {
   /** The side that an end is pinned to. */
   readonly sourceSide?: Side;
   readonly targetSide?: Side;

@@ -2,9 +2,11 @@ import type { CSSProperties, ReactElement, ReactNode } from "react";
 import { labelAnchor } from "#src/analysis/appearance/edge-label.ts";
 import { totalRate } from "#src/analysis/appearance/group-appearance.ts";
 import { labelInk } from "#src/analysis/appearance/line-appearance.ts";
+import { exactLabelMarks } from "#src/analysis/appearance/marks/arrow-marks.ts";
 import { stepMarks } from "#src/analysis/appearance/marks/step-marks.ts";
 import { canvasPalette } from "#src/analysis/appearance/palette.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { boxAround } from "#src/core/design/geometry/box.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelScaleOf, stepScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
@@ -21,7 +23,7 @@ import { useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
 import { RateButton } from "../journey/rate-button.tsx";
 import { Marks } from "../marks.tsx";
-import { EdgeLabelPortal } from "../portals.tsx";
+import { boxStyle, EdgeLabelPortal } from "../portals.tsx";
 import { edgeReport } from "../report-by-id.ts";
 import styles from "./edge.module.css";
 import { inkValue } from "./edge-line.tsx";
@@ -103,11 +105,37 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
   const text = isOnlyName && shownName(edge) === "" ? "" : props.text;
   const placement = useCanvas((state) => shownLabel(state, id));
   const isActive = useCanvas(({ focusedEdge }) => focusedEdge === id) || props.isExpanded;
-  const isExpanded = isActive && !(placement?.shape.isExact && isOnlyName && edges.length === 0);
+  const isExpanded = isActive && !(placement?.shape.exact && isOnlyName && edges.length === 0);
   const isSingle = edges.length === 1 && edges[0]?.id === id;
   const rate = useCanvas(({ journeyRates }) => (isSingle ? journeyRates.get(id) : undefined));
   const pill = isExpanded || rate?.isLabeled ? rate : undefined;
   if (placement === undefined && !isExpanded) return null;
+  if (placement?.shape.exact && !isExpanded) {
+    const { center, shape } = placement;
+    const marks = exactLabelMarks(
+      placement.shape.exact,
+      center,
+      inkValue(labelInk(edge)),
+      edge.fillColor ?? "canvas",
+      canvasPalette,
+    );
+    const box = boxAround(center, shape);
+    return (
+      <EdgeLabelPortal>
+        <div
+          className={classNames(styles["exact"], isDimmed && styles["dimmed"])}
+          style={boxStyle(box)}
+          data-label-of={id}
+          data-layer={edge.course?.layer}
+          translate="no"
+        >
+          <svg viewBox={`${box.x} ${box.y} ${box.width} ${box.height}`} aria-hidden="true">
+            <Marks marks={marks} />
+          </svg>
+        </div>
+      </EdgeLabelPortal>
+    );
+  }
   const editedId = isSingle && (!isExpanded || props.isSelected === true || hover !== undefined) ? id : null;
   const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
   const lines = placement?.shape.lines.map((line, index) => (
@@ -124,7 +152,6 @@ export function EdgeLabels(props: EdgeLabelsProps): ReactElement | null {
           className={classNames(
             styles["label"],
             isExpanded && styles["expanded"],
-            !isExpanded && placement?.shape.isExact && styles["exact"],
             !isExpanded && placement?.shape.disc && styles["bare"],
             isDimmed && styles["dimmed"],
           )}

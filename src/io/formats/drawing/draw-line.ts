@@ -89,10 +89,12 @@ export function drawLine(line: Line): (DrawnLine | DrawnAppearance)[] {
   const isBackward = start.hasArrowhead && !end.hasArrowhead;
   const geometry = isBackward ? { path: reversePath(path), course: course.toReversed() } : { path, course };
   const stroke = isBackward ? line.stroke && reverseStroke(line.stroke) : line.stroke;
+  const { drawnText, textAngle, fillColor } = text === "" ? {} : (own?.appearance ?? appearance);
+  const style = { ...lineStyleOf(line), ...definedFields({ drawnText, textAngle, fillColor }) };
   const box = boundingBoxOf(course.map(pointBox));
   const labelOffset = own && labelOffsetOf(lettersOf(own, corners), pointAt(course, labelAt));
   return [
-    { type: "arrow", key, text, box, style: lineStyleOf(line), labelOffset, stroke, ...geometry },
+    { type: "arrow", key, text, box, style, labelOffset, stroke, ...geometry },
     ...others.map((other, index) => drawOtherText(other, `${key}:${index}`, corners)),
   ];
 }

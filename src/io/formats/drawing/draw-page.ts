@@ -41,10 +41,9 @@ export function drawPage(drawing: Drawing, visuals: readonly Visual[], items: Re
     for (const extra of extras) decorations.push(inFront({ ...extra, parent, pieceOf }));
   }
   for (const stroke of drawing.strokes ?? []) decorations.push(inFront(drawStroke(stroke)));
-  const findLayer = indexLayers(drawing.shapes);
+  const stackLine = indexLayers(drawing.shapes);
   for (const line of drawing.lines) {
-    for (const item of drawLine(line))
-      decorations.push(item.type === "arrow" ? { ...item, layer: findLayer(line) } : inFront(item));
+    for (const item of drawLine(line)) decorations.push(item.type === "arrow" ? stackLine(item, line) : inFront(item));
   }
   return { appearances, decorations };
 }

@@ -95,8 +95,14 @@ const fractionOf = ({ geometry }: Cell): number => clamp((pointOf(geometry).x + 
 function readLineText(cell: Cell): LineText {
   const origin = pointBox(findPoint(cell, "offset") ?? zeroPoint);
   // A label on a line has no width to wrap in.
-  const { letters, style } = placeLabel({ ...cell, style: new Map(cell.style).set("whiteSpace", "nowrap") }, origin);
-  const fillColor = toExactColor(cell.style.get("labelBackgroundColor")) ?? "#ffffff";
+  const unboxed = new Map(cell.style).set("whiteSpace", "nowrap").set("labelBackgroundColor", "none");
+  // A line's rotation doesn't apply to its own label.
+  const { letters, style } = placeLabel(
+    { ...cell, style: cell.isEdge ? unboxed.set("rotation", "0") : unboxed },
+    origin,
+  );
+  const hasBackground = cell.isEdge || cell.shape === "edgeLabel" || cell.style.has("labelBackgroundColor");
+  const fillColor = toExactColor(cell.style.get("labelBackgroundColor")) ?? (hasBackground ? "#ffffff" : "none");
   return {
     text: displayedText(cell),
     at: fractionOf(cell),

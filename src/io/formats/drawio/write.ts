@@ -206,7 +206,7 @@ function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
   const [first, last] = [points[0], points.at(-1)];
   const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));
   const exact = arrow.style.exactStroke && toStrokeStyle(arrow.style.exactStroke);
-  const style = `rounded=${Number(arrow.style.line === "elbow")};labelBackgroundColor=#ffffff;${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle({ ...arrow.style, noWrap: arrow.style.fontSize !== undefined }, exact)}`;
+  const style = `rounded=${Number(arrow.style.line === "elbow")};labelBackgroundColor=${arrow.style.fillColor ?? "#ffffff"};${strokeStyle === "double" ? "shape=link;" : ""}${anchors}${formatStyle({ ...arrow.style, noWrap: arrow.style.fontSize !== undefined }, exact)}`;
   const waypoints = points.slice(1, -1).map(({ x, y }) => `<mxPoint x="${num(x)}" y="${num(y)}"/>`);
   const ends = Object.entries({ sourcePoint: first, targetPoint: last }).map(
     ([name, point]) => point && `<mxPoint x="${point.x}" y="${point.y}" as="${name}"/>`,

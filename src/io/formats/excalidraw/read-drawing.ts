@@ -7,6 +7,7 @@ import { describeLosses } from "../drawing/losses.ts";
 import { onLightCanvas, withTranslucentBehind } from "../drawing/on-light-canvas.ts";
 import { sideAt, turnPoint } from "../drawing/rotation.ts";
 import { isPiece } from "../exported-piece.ts";
+import { layOutText } from "./lay-out-text.ts";
 import { findIcons, readIcon } from "./library-icons.ts";
 import { losses } from "./losses.ts";
 import { customDataOf, type Element, type Scene } from "./parse-elements.ts";
@@ -118,7 +119,7 @@ function readLine(
       : { label: text, record, style: pinned }),
     text: asString(label?.fields["text"]).trim() || undefined,
     // Only an elbow arrow ends at its fixed point. Other arrows aim at it.
-    appearance: unpinned.line === "elbow" ? pinned : unpinned,
+    appearance: { ...(unpinned.line === "elbow" ? pinned : unpinned), ...(label && layOutText(label)) },
     start: { key: resolve(ends[0]), point: points[0], hasArrowhead: isArrowhead(startArrowhead) },
     end: { key: resolve(ends[1]), point: points.at(-1), hasArrowhead: isArrowhead(endArrowhead) },
     waypoints: points.slice(1, -1),

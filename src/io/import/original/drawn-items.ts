@@ -1,7 +1,15 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { ExactStroke } from "#src/core/design/style/exact-stroke.ts";
-import type { Course, ExactBoxStyle, ExactStyle, LineStyle, Shape, Side, Style } from "#src/core/design/style/style.ts";
+import type {
+  Course,
+  ExactBoxStyle,
+  ExactLabelStyle,
+  LineStyle,
+  Shape,
+  Side,
+  Style,
+} from "#src/core/design/style/style.ts";
 
 /** All lengths in this file are in the original's own absolute coordinates. */
 interface DrawnItem {
@@ -57,7 +65,7 @@ export interface DrawnLine extends DrawnItem {
   readonly type: "arrow";
   /** The line's own label, as it was written. */
   readonly text: string;
-  readonly style: ExactStyle & Style<"color" | "dash" | "weight" | "heads">;
+  readonly style: ExactLabelStyle & Style<"color" | "dash" | "weight" | "heads">;
   readonly path: DrawnPath;
   /** The line as the tool displays it, with every corner. */
   readonly course: readonly Position[];

@@ -70,6 +70,24 @@ describe("strokes", () => {
   });
 });
 
+describe("labels", () => {
+  const panel = mxVertex("panel", "", [150, -40, 200, 140], "fillColor=#abcdef");
+
+  test.each([
+    ["", [], undefined],
+    ["", [panel], "#ffffff"],
+    ["labelBackgroundColor=none", [panel], "none"],
+    ["labelBackgroundColor=#ffcc00", [], "#ffcc00"],
+  ])("keeps the background of a label with the style “%s”", (style, cells, fillColor) => {
+    expect(edgeOf(designOf(...cells, mxEdge("call", "api", "db", style, "query"))).fillColor).toBe(fillColor);
+  });
+
+  test("draws a label at its own width, weight, and angle", () => {
+    const svg = svgOf(designOf(mxEdge("call", "api", "db", "fontStyle=1;horizontal=0", "query")));
+    expect(svg).toMatch(/rotate\(-90 [^>]+><text[^>]+font-weight="600"[^>]+textLength[^>]+>query</);
+  });
+});
+
 describe("additions", () => {
   test("shows a step as its author wrote it, even in a shared design", () => {
     const design = designOf(mxEdge("call", "api", "db", "", "(2)"));
