@@ -3,12 +3,12 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { appendTo, ascending, maxOf } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import { asString } from "../../import/json-source.ts";
-import type { Shape } from "../drawing/drawing.ts";
+import type { Shape, Stroke } from "../drawing/drawing.ts";
 import { findCheapest } from "../drawing/geometry.ts";
 import { sideAt } from "../drawing/rotation.ts";
 import { customDataOf, type Element } from "./parse-elements.ts";
 import { readShape, readStroke, readTextStyle } from "./read-shape.ts";
-import { fontSizeOf, readStyle } from "./style-table.ts";
+import { fontSizeOf, isHatched, readPaint, readStyle } from "./style-table.ts";
 
 /** A group of strokes with a longer side is a section of the diagram, and not an icon. */
 const maxIconSide = 260;
@@ -39,13 +39,24 @@ export function readIcon(key: string, pieces: readonly Element[]): Shape {
     box,
     fontSize: fontSizeOf(first?.fields ?? {}),
     icon: recognizeIcon(pieces),
-    artwork: strokes.filter(({ type }) => type !== "image").map(readStroke),
+    artwork: readArtwork(strokes.filter(({ type }) => type !== "image")),
     parts: parts.flatMap((piece) => readShape(piece) ?? []),
     labelBox,
     labelSide: isOutside ? sideAt(centerOf(labelBox), artworkBox) : undefined,
     link: pieces.find(({ link }) => link !== undefined)?.link,
     appearance: first && labelBox && { ...readStyle(first.fields), ...readTextStyle(first, labelBox, box) },
   };
+}
+
+/** Hatching shows what's behind it, so it adds no fill to a solid piece. */
+function readArtwork(pieces: readonly Element[]): readonly Stroke[] {
+  const isSolid = ({ fields }: Element): boolean => readPaint(fields).fillColor !== "none" && !isHatched(fields);
+  const backIndex = pieces.findIndex(isSolid);
+  return pieces.map((piece, index) => {
+    const back = index > backIndex ? pieces[backIndex] : undefined;
+    const isOnSolid = back !== undefined && isHatched(piece.fields) && containsPoint(back.box, centerOf(piece.box));
+    return readStroke(isOnSolid ? { ...piece, fields: { ...piece.fields, backgroundColor: "transparent" } } : piece);
+  });
 }
 
 /** Returns the pieces of each outermost group that is one icon, by the group's key. */

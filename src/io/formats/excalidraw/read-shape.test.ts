@@ -39,6 +39,20 @@ test("draws no box around a group of images", () => {
   expect(itemsOf(read(images, [pixel, pixel])).map(({ type }) => type)).toEqual(["image", "image"]);
 });
 
+test("pins a sticker to the icon that would cover it", () => {
+  const laptop = [0, 10].map((x) => ({ type: "rectangle", x, backgroundColor: "#ced4da", groupIds: ["laptop"] }));
+  const sticker = { type: "freedraw", x: 40, y: 40, points: JSON.parse("[[0, 0], [9, 9]]") };
+  const arrow = { type: "arrow", x: 50, y: 100, width: 0, height: 400, start: { id: "e0" }, end: { id: "api" } };
+  const items = itemsOf(read([...laptop, sticker, arrow]));
+  expect(items.find(({ key }) => key === "e2")?.pieceOf).toBe("group:laptop");
+});
+
+test("doesn't cover an icon's solid fill with its hatching", () => {
+  const tile = { type: "rectangle", backgroundColor: "#fa5252", groupIds: ["tile"] };
+  const strokes = itemsOf(read([tile, { ...tile, fillStyle: "hachure" }])).filter((item) => item.type === "freehand");
+  expect(strokes.map(({ style }) => style.fillColor)).toEqual(["#fa5252", undefined]);
+});
+
 test("redraws images that fit a design alone, but not together", () => {
   const large = [..."ABCDEFGH"].map((char) => pixel.slice(0, 40) + char.repeat(380_000));
   const images = [pixel, ...large];
