@@ -1,7 +1,7 @@
 import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
 import { Inflate } from "fflate";
 import { limits } from "#src/core/design/limits.ts";
-import { fromBase64 } from "#src/core/util/base64.ts";
+import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
 import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
@@ -79,10 +79,10 @@ function decodePercents(text: string): string {
 
 /** Embedded images can be most of a file, and parsing them is slow. */
 function extractImages(xml: string, images: string[]): string {
-  return xml.replace(
-    /image=data:image\/[a-z+]+,([\w+/=%]{60}[\w+/=%]*)/g,
-    (_, data: string) => `image=data:${images.push(data) - 1}`,
-  );
+  return xml.replace(/image=data:image\/[a-z+]+,(%3C[^;"]*|[\w+/=%]{60}[\w+/=%]*)/g, (_, data: string) => {
+    const base64 = data.startsWith("%3C") ? toBase64(new TextEncoder().encode(decodePercents(data))) : data;
+    return `image=data:${images.push(base64) - 1}`;
+  });
 }
 
 function inflate(

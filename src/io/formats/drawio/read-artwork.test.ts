@@ -82,12 +82,24 @@ test.each([
   ["shape=mxgraph.aws4.bucket", "aws:AmazonSimpleStorageServiceBucket"],
   ["shape=mxgraph.aws4.container_2", "aws:AmazonElasticContainerServiceContainer2"],
   ["shape=mxgraph.aws4.rds_instance_alt", "aws:AmazonAuroraAmazonRDSInstance"],
+  ["shape=mxgraph.aws3.ec2_compute_container", "aws:AmazonElasticContainerServiceContainer1"],
   ["shape=mxgraph.aws4.m5_instance", "aws:AmazonEC2Instance"],
   ["shape=mxgraph.aws4.endpoints", "aws:AmazonVPCEndpoints"],
   ["shape=mxgraph.azure.github_code", "logos:github-icon"],
   ["image;image=img/lib/mscae/Docker.svg", "logos:docker-icon"],
 ])("shows %s as %s", (style, iconId) => {
   expect(read(`${style};${below}`).iconId).toBe(iconId);
+});
+
+test("draws a label shape's image beside its text", () => {
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg"><circle r="4.5"/></svg>';
+  const { image, parts } = read(`label;image=data:image/svg+xml,${encodeURIComponent(svg)};`, "Jobs");
+  expect(image).toBeUndefined();
+  expect(parts).toMatchObject([{ image: btoa(svg), box: { x: 7, y: 9, width: 42, height: 42 } }]);
+});
+
+test("keeps an AWS group's corners square", () => {
+  expect(read("shape=mxgraph.aws4.group;rounded=1;").appearance?.cornerRadius).toBe(0);
 });
 
 test("centers the icon of an auto scaling group", () => {

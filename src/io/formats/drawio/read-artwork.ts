@@ -1,7 +1,7 @@
-import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf, expandBox } from "#src/core/design/geometry/box.ts";
 import { findIconId } from "../../logos/find-icon-id.ts";
 import { cornerIconBoxOf } from "../drawing/draw-shape.ts";
-import type { Shape, Stroke } from "../drawing/drawing.ts";
+import { type Shape, type Stroke, toCoordinate } from "../drawing/drawing.ts";
 import type { DrawnStyle } from "../drawing/drawn-style.ts";
 import { isTilted } from "../drawing/rotation.ts";
 import { findStencilIcon, isLinkedImage } from "./find-stencil-icon.ts";
@@ -30,7 +30,9 @@ export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
   const { key, style } = cell;
   const { form, appearance = {} } = shape;
   const iconId = findStencilIcon(style);
-  if (cell.record !== undefined || style.get("image")?.startsWith("data:")) return { iconId };
+  if (cell.record !== undefined) return { iconId };
+  if (cell.shape === "label" && style.has("image")) return readLabelImage(cell, shape, iconId);
+  if (isEmbedded(cell)) return { iconId };
   if (form === "frame" && style.has("grIcon")) return readGroupIcon(cell, shape, iconId);
   if (cell.shape.endsWith(".productIcon")) return readProductIcon(cell, shape, iconId);
 
@@ -46,6 +48,27 @@ export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
   if (details !== undefined) return { parts: [partOf(shape, { artwork: details })] };
   if (hasOutline) return { iconId: iconId ?? findLabelIcon(shape) };
   return iconId === undefined ? findStandIn(cell, shape) : { iconId };
+}
+
+const isEmbedded = ({ style }: Cell): boolean => style.get("image")?.startsWith("data:") === true;
+
+const alignments: ReadonlyMap<string | undefined, number> = new Map(
+  Object.entries({ left: 0, top: 0, center: 0.5, middle: 0.5, right: 1, bottom: 1 }),
+);
+/** The space between a label shape's border and its image, in pixels. */
+const imageMargin = 7;
+
+function readLabelImage(cell: Cell, shape: Shape, iconId: string | undefined): Artwork {
+  const { style } = cell;
+  const side = style.get("") === "label" ? 42 : 24;
+  const width = Math.abs(toCoordinate(style.get("imageWidth") ?? side));
+  const height = Math.abs(toCoordinate(style.get("imageHeight") ?? side));
+  const area = expandBox(shape.box, -imageMargin);
+  const x = area.x + (alignments.get(style.get("imageAlign")) ?? 0) * (area.width - width);
+  const y = area.y + (alignments.get(style.get("imageVerticalAlign")) ?? 0.5) * (area.height - height);
+  const part = partOf(shape, { box: { x, y, width, height }, iconId });
+  const needsStandIn = iconId === undefined && !isEmbedded(cell);
+  return { parts: [needsStandIn ? { ...part, ...findStandIn(cell, { ...part, labelSide: "right" }) } : part] };
 }
 
 function partOf({ key, line, box, fontSize }: Shape, fields: Partial<Shape>): Shape {

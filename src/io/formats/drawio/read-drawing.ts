@@ -72,10 +72,16 @@ export function readDrawing(page: Page): DrawioDrawing {
 
 function readWhole(cell: Cell, { box, collapsedBox, owner }: Placement, { images }: Page): Shape {
   const image = images[Number(/^data:(\d+)$/.exec(cell.style.get("image") ?? "")?.[1])];
-  const shape = { ...readShape(cell, box), owner, image };
+  const shape = { ...withImage(readShape(cell, box), cell, image), owner };
   if (collapsedBox !== undefined) return { ...shape, form: "frame", box, collapsedBox };
   const titleBar = readTitleBar(cell, box, shape);
   return titleBar === undefined ? shape : { ...shape, parts: [titleBar] };
+}
+
+/** A label shape has its image in a part, beside its text. */
+function withImage(shape: Shape, cell: Cell, image: string | undefined): Shape {
+  if (cell.shape !== "label" || shape.parts === undefined) return { ...shape, image };
+  return { ...shape, parts: shape.parts.map((part) => ({ ...part, image })) };
 }
 
 /** The rows of a list or a table describe it, and are drawn where they are. */

@@ -25,7 +25,7 @@ function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form
     return "frame";
   if (style.has("image") && shape !== "label") return "icon";
   const isStencil =
-    /^mxgraph\.(?!basic|flowchart|mockup|archimate|.*(?:\brect|Rect|(?<![a-z])group|Group|\.box$|[cC]ontainer$))/.test(
+    /^mxgraph\.(?!basic|flowchart|mockup|archimate|.*(?:\brect|Rect|(?<![a-z])group|Group|\.box$|(?<!_)[cC]ontainer$))/.test(
       shape,
     );
   if (isStencil || /[aA]ctor$/.test(shape)) return "icon";
@@ -100,7 +100,7 @@ function cornerRadiusOf({ shape, style }: Cell, { width, height }: Box): number 
   const maxRadius = Math.min(width, height) / 2;
   if (outlineOf(style) === "cylinder") return capRadiusOf(style, height);
   if (shape.endsWith(".terminator")) return maxRadius;
-  if (style.get("rounded") !== "1") return 0;
+  if (style.get("rounded") !== "1" || shape.startsWith("mxgraph.aws4.group")) return 0;
   const isAbsolute = style.get("absoluteArcSize") === "1";
   const arcSize = Math.abs(toCoordinate(style.get("arcSize") ?? (isAbsolute ? 20 : 15)));
   // A relative size is a percentage of the shorter side, or of three title bars.

@@ -170,6 +170,7 @@ const bodies: Readonly<Record<string, Template>> = {
   ],
   "annotation_1 annotation_2": [open([100, 0], [0, 0], [0, 100], [100, 100])],
   star: [radial(unitBox, 10, (corner) => (corner % 2 === 0 ? 1 : 0.4))],
+  flash: [closed([60, 0], [10, 56], [44, 56], [24, 100], [90, 38], [54, 38])],
   pentagon: [radial(unitBox, 5)],
   "octagon octagon2": [closed([29, 0], [71, 0], [100, 29], [100, 71], [71, 100], [29, 100], [0, 71], [0, 29])],
 };
