@@ -31,9 +31,10 @@ function insetOf({ shape }: Arrowhead, { width }: ExactStroke): number {
 
 function headPath(points: Polyline, head: Arrowhead, stroke: ExactStroke): string {
   const tip = points.at(-1);
-  const before = points.findLast(({ x, y }) => x !== tip?.x || y !== tip.y);
-  if (tip === undefined || before === undefined) return "";
-  const backward = directionOf(tip, before);
+  if (tip === undefined) return "";
+  // On a curve, the head points from where the line meets it. At a corner, it follows the last segment.
+  const chord = stroke.cornerRadius === undefined && !stroke.band ? head.length : 0;
+  const backward = directionOf(tip, startOf(points.toReversed(), Math.max(1, chord)).at(-1) ?? tip);
   const sideways = { x: backward.y, y: -backward.x };
   const outline = outlines[head.shape];
   const corners = outline.points.map(([back, side]) => {

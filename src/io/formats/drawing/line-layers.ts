@@ -33,15 +33,17 @@ export function indexLayers(shapes: readonly Shape[]): (drawn: DrawnLine, line: 
     findNear(item.box, 0).some((other) => other.level > item.level && containsBox(item.box, other.box)),
   );
   // A design's line can't be between shapes, so it's in front if one of them would otherwise hide it.
-  const layerOf = ({ corners, start, end, level = shapes.length }: Line): DrawnLine["layer"] => {
+  const layerOf = ({ corners, start, end, stroke, level = shapes.length }: Line): DrawnLine["layer"] => {
     const crossed = segmentsAlong(corners).flatMap(([from, to]) =>
       findNear(boxBetween(from, to), 0).filter((item) => {
         const closest = closestOnSegment(centerOf(item.box), from, to);
         return containsPoint(expandBox(item.box, -minDepth), closest) && !isBackdrop(item);
       }),
     );
+    // Half of a circle is on the shape that the line ends at.
+    const hasCircle = [stroke?.start, stroke?.end].some((head) => head?.shape === "circle");
     const behind = crossed.filter((item) => item.level < level);
-    if (behind.length === crossed.length) return behind.length > 0 ? "front" : undefined;
+    if (behind.length === crossed.length) return behind.length > 0 || hasCircle ? "front" : undefined;
     // A line's own shapes hide only its ends.
     return behind.every(({ key }) => key === start.key || key === end.key) ? "back" : "front";
   };

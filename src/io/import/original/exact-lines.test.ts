@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { exactStrokeMarks } from "#src/analysis/appearance/marks/exact-stroke-marks.ts";
+import { palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
 import { setStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -59,6 +61,17 @@ describe("strokes", () => {
     const page = mxVertex("page", "", [-50, -50, 600, 200], "fillColor=#111111");
     expect(isDark(edgeOf(designOf(line)).strokeColor)).toBe(true);
     expect(edgeOf(designOf(page, line)).strokeColor).toBe("#ffffff");
+  });
+
+  test("points the head of a curve from where the line meets it", () => {
+    const curve = [
+      { x: 0, y: 0 },
+      { x: 8, y: 0 },
+      { x: 8, y: 2 },
+    ];
+    const end = { shape: "open", length: 10, width: 0 } as const;
+    const [, head] = exactStrokeMarks(curve, { width: 0, end }, "#000000", palettes.light);
+    expect(head?.attributes["d"]).toMatch(/^M-1.7 -0.43L8 2/);
   });
 
   test("shrinks an Excalidraw arrowhead to half of a short segment", () => {
@@ -129,6 +142,10 @@ describe("stacking order", () => {
   const cover = mxVertex("cover", "", [200, 0, 100, 60], "fillColor=#abcdef");
   const isLineInFront = (design: Design): boolean =>
     svgOf(design).indexOf("#123456") > svgOf(design).indexOf("#abcdef");
+
+  test("shows the whole circle at the end of a line", () => {
+    expect(edgeOf(designOf(mxEdge("call", "api", "db", "endArrow=oval"))).course?.layer).toBe("front");
+  });
 
   test("keeps a line in front of an earlier shape, and behind a later one", () => {
     expect(isLineInFront(designOf(cover, line))).toBe(true);
