@@ -2,7 +2,7 @@ import { parseLink } from "#src/core/design/text/parse-link.ts";
 import type { Shape } from "../drawing/drawing.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 import type { Loss } from "../drawing/losses.ts";
-import { isTilted, toTextAngle } from "../drawing/rotation.ts";
+import { isTilted } from "../drawing/rotation.ts";
 import { isLinkedImage } from "./find-stencil-icon.ts";
 import type { Font } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
@@ -46,11 +46,6 @@ export const losses: readonly Loss<ShownCell>[] = [
     applies: ({ cell, shape }) => shape !== undefined && isTurned(cell, shape),
   },
   {
-    noun: "rotated line label",
-    outcome: "drawn level",
-    applies: ({ cell, isOnLine }) => isOnLine && cell.label !== "" && toTextAngle(rotationOf(cell.style)) !== undefined,
-  },
-  {
     noun: "line",
     outcome: "drawn with simpler ends",
     applies: ({ cell }) => cell.isEdge && ["startArrow", "endArrow"].some((end) => isSymbol(cell.style.get(end))),
@@ -64,11 +59,6 @@ export const losses: readonly Loss<ShownCell>[] = [
     noun: "translucent shape",
     outcome: "drawn opaque, in a paler color",
     applies: ({ cell, shape }) => shape !== undefined && opacityOf(cell.style, "fill") % 1 > 0,
-  },
-  {
-    noun: "line label",
-    outcome: "drawn without italics, underlining, or mixed formatting",
-    applies: ({ cell, isOnLine }) => (cell.isEdge || isOnLine) && !isPlain(fontsOf(cell)),
   },
   {
     noun: "label",
@@ -116,11 +106,4 @@ function isTurned(cell: Cell, { form, artwork }: Shape): boolean {
   if (form !== "icon") return isTilted(degrees);
   const isFlipped = style.get("flipH") === "1" || style.get("flipV") === "1";
   return isFlipped || isTilted(degrees) || Math.round((degrees + directionOf(style)) / 90) % 4 !== 0;
-}
-
-function isPlain(fonts: readonly Font[]): boolean {
-  const styles = new Set(fonts.map(({ size, color, isBold }) => `${size} ${color} ${isBold}`));
-  return (
-    styles.size <= 1 && !fonts.some(({ isItalic, isUnderlined, isStruck }) => isItalic || isUnderlined || isStruck)
-  );
 }

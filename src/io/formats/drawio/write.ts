@@ -91,7 +91,8 @@ export function describeDrawioLosses({ design, diagrams = allDiagrams(design) }:
     {
       noun: "rotated label",
       outcome: "exported level",
-      applies: ({ item }) => "textAngle" in item && item.textAngle !== 0 && item.textAngle !== verticalAngle,
+      applies: ({ item }) =>
+        "textAngle" in item && item.textAngle !== 0 && (item.textAngle !== verticalAngle || !("size" in item)),
     },
     {
       noun: "link",

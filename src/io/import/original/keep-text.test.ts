@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
-import { mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
+import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { importText } from "#tests/support/io/import-text.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { writeDrawio } from "../../formats/drawio/write.ts";
@@ -91,6 +91,13 @@ describe("draw.io", () => {
     const svg = svgOf(importLabel("Lane", "swimlane;horizontal=0;startSize=30"));
     const [, x, y] = /rotate\(-90 ([\d.]+) ([\d.]+)\)"><text[^>]*>Lane/.exec(svg) ?? [];
     expect([Number(x), Number(y)]).toEqual([near(15), near(50)]);
+  });
+
+  test("turns a line's label, and keeps its fonts", () => {
+    const line = mxEdge("line", "a", "b", `${html}horizontal=0`, "reads &lt;b>rows&lt;/b>");
+    const cells = [mxVertex("a", "API", [0, 0]), mxVertex("b", "Postgres", [0, 300]), line];
+    const svg = svgOf(importText("a.drawio", mxModel(cells)).design);
+    expect(svg).toMatch(/rotate\(-90 [^>]*><text[^>]*>reads<\/text><text[^>]*font-weight="600"[^>]*>rows/);
   });
 
   test("lays out a text again after an edit, or if its box gets too narrow", () => {
