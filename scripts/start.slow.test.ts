@@ -71,9 +71,9 @@ describe("npm start on the preferred port", () => {
 
 describe("supported Node.js versions", () => {
   it("match the engines field in package.json", () => {
-    expect(manifest.engines.node).toBe("^20.16.0 || >=22");
-    const versions = ["18.20.4", "20.9.0", "20.15.1", "20.16.0", "20.19.0", "21.7.3", "22.0.0", "24.1.0"];
-    expect(versions.filter(isSupportedNodeVersion)).toEqual(["20.16.0", "20.19.0", "22.0.0", "24.1.0"]);
+    expect(manifest.engines.node).toBe(">=26");
+    const versions = ["8.17.0", "20.19.0", "24.1.0", "25.9.0", "26.0.0", "27.1.0"];
+    expect(versions.filter(isSupportedNodeVersion)).toEqual(["26.0.0", "27.1.0"]);
   });
 
   it.each(Object.values(manifest.scripts).flatMap((script) => /scripts\/[\w-]+\.mjs/.exec(script) ?? []))(

@@ -26,7 +26,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["20", lts/*] # The oldest supported version, and the newest.
+        node: ["26", current] # The oldest supported version, and the newest.
     uses: ./.github/workflows/run.yml
     with:
       node: ${{ matrix.node }}

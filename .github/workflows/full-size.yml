@@ -24,7 +24,7 @@ jobs:
   browsers:
     name: Chromium, Firefox, and WebKitGTK
     runs-on: ubuntu-24.04
-    container: node:20-bookworm # Ubuntu has no firefox-esr package.
+    container: node:26-bookworm # Ubuntu has no firefox-esr package.
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7

@@ -9,7 +9,7 @@ on:
         required: true
       node:
         type: string
-        default: "20"
+        default: "26"
       timeout-minutes:
         type: number
         default: 40

@@ -20,18 +20,13 @@ export async function checkWith(packageName, args, env = {}) {
   return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
 }
 
-/**
- * Most test code runs briefly, so V8 optimizes later and collects young objects less often. Newer versions of Node lack
- * the first flag, and the others weren't benchmarked on them. On Node 20, they save 20% of the CPU time.
- */
-const v8Flags = process.versions.node.startsWith("20.")
-  ? [
-      "--interrupt-budget=1500000",
-      "--no-baseline-batch-compilation",
-      "--no-parallel-scavenge",
-      "--max-semi-space-size=64",
-    ]
-  : [];
+/** Most test code runs briefly, so V8 optimizes later and collects young objects less often. */
+const v8Flags = [
+  "--invocation-count-for-turbofan=30000",
+  "--no-baseline-batch-compilation",
+  "--no-parallel-scavenge",
+  "--max-semi-space-size=64",
+];
 
 /**
  * @param {readonly string[]} args

@@ -4,14 +4,13 @@ import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
 
 /**
- * Lets Node.js 22.8 and later reuse the compiled code of the modules that load from now on. Set V8's flags first: V8
+ * Lets Node.js reuse the compiled code of the modules that load from now on. Set V8's flags first: V8
  * rejects code that was compiled under other flags, and Node.js picks a subfolder for the flags at this call.
  */
 export function enableCompileCache(): void {
-  const enable: unknown = Reflect.get(Module, "enableCompileCache");
-  if (typeof enable !== "function" || process.env["NODE_DISABLE_COMPILE_CACHE"] !== undefined) return;
+  if (process.env["NODE_DISABLE_COMPILE_CACHE"] !== undefined) return;
   const folder = createCacheFolder(process.env);
-  if (folder !== null) enable(folder);
+  if (folder !== null) Module.enableCompileCache(folder);
 }
 
 /**
