@@ -41,8 +41,8 @@ function contentSecurityPolicy(): Plugin {
 const rolldownOptions = {
   optimization: { inlineConst: true },
   output: { topLevelVar: false },
-  // Plugin timing warnings depend on the machine and aren't useful to users.
-  checks: { bundlerTimings: false },
+  // Plugin timings depend on the machine. React Flow's dependencies have directives for the React Compiler only.
+  checks: { bundlerTimings: false, moduleLevelDirective: false },
 };
 
 const licenses = licenseNotices(listLogoTerms);
@@ -103,7 +103,11 @@ export default defineConfig({
     },
   },
   server: { fs: { allow: [".."] } },
-  worker: { format: "es", plugins: () => [kernelBinary(), hostedModels(), licenses.collect()], rolldownOptions },
+  worker: {
+    format: "es",
+    plugins: () => [kernelBinary(), hostedModels(), unpackedFonts(), licenses.collect()],
+    rolldownOptions,
+  },
   test: {
     root: ".",
     include: testsByTier[tier] ?? allTests,

@@ -9,9 +9,9 @@ const generatedModule = /\/(?:kernel-binary|hosted-model-table|thumbnail-urls)\.
 export function testCache() {
   return {
     name: "plimsoll-test-cache",
-    config: () => ({ test: { experimental: { fsModuleCache: true } } }),
-    configureVitest({ experimental_defineCacheKeyGenerator: defineCacheKey }) {
-      defineCacheKey(({ id, sourceCode }) =>
+    config: () => ({ test: { fsModuleCache: true } }),
+    configureVitest({ defineCacheKeyGenerator }) {
+      defineCacheKeyGenerator(({ id, sourceCode }) =>
         generatedModule.test(id) || sourceCode.includes("import.meta.glob") ? false : "",
       );
     },

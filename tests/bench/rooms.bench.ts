@@ -72,5 +72,10 @@ test("two-member rooms on one relay", () =>
       });
     await compare(`${load.rooms} rooms`);
     const redis = await startRedis();
-    if (redis !== null) await compare(`${load.rooms} rooms with Redis`, redis.url).finally(redis.stop);
+    if (redis === null) return;
+    try {
+      await compare(`${load.rooms} rooms with Redis`, redis.url);
+    } finally {
+      await redis.stop();
+    }
   }));

@@ -11,7 +11,7 @@ export async function connectMarionette(port: number, defer: Defer): Promise<Sen
   await once(socket, "connect");
   const responses = new EventEmitter();
   let received = Buffer.alloc(0);
-  socket.on("data", (chunk) => {
+  socket.on("data", (chunk: Buffer) => {
     received = Buffer.concat([received, chunk]);
     for (let colon = received.indexOf(":"); colon >= 0; colon = received.indexOf(":")) {
       const end = colon + 1 + Number(received.toString("utf8", 0, colon));

@@ -17,6 +17,7 @@ export function iconFromSvg(svg: string): ComponentType<{ readonly size?: number
       />
     );
   });
+  // biome-ignore lint/correctness/noComponentHookFactories: Each icon is created once, outside of any render.
   return function KindIcon({ size = 24 }) {
     return (
       <svg
