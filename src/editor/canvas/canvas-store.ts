@@ -1,4 +1,4 @@
-import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodePositionChange } from "@xyflow/react";
+import { type NodeChange, NodeChangeset, type PositionChange, type SelectionChange } from "@xyflow/react";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
@@ -55,7 +55,7 @@ export interface CanvasStore extends StoreApi<CanvasState> {
   /** Resets the canvas to the session's design and selection, discarding React Flow's changes. */
   sync(): void;
   changeNodes(changes: readonly NodeChange<FlowNode>[]): void;
-  changeEdgeSelection(changes: readonly EdgeSelectionChange[]): void;
+  changeEdgeSelection(changes: readonly SelectionChange[]): void;
   /**
    * Starts dragging nodes. `offset` is the pointer movement since pointer down, in canvas units. A frame annotation
    * moves the items inside it unless `isAlone` is true.
@@ -181,7 +181,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const changes = constrain(snapped);
     pendingMoves = [];
     const all = [...changes, ...moveFrameContents(changes, frameContents, before.nodes)];
-    const nodes = all.length === 0 ? before.nodes : applyNodeChanges(all, before.nodes);
+    const nodes = all.length === 0 ? before.nodes : new NodeChangeset<FlowNode>(all).applyTo(before.nodes);
     const boxes = boxesOf(nodes, before.boxes);
     const routes = isCopying
       ? before.routes
@@ -205,7 +205,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   }
 
   /** Schedules drag moves for the next animation frame. */
-  function moveDragged(moves: readonly NodePositionChange[]): void {
+  function moveDragged(moves: readonly PositionChange[]): void {
     const drags = moves.filter(({ id }) => !frameDescendants.has(id));
     const ids = new Set([...idsOf(drags), ...frameContents]);
     if (!sameMembers(ids, dragged)) {
@@ -224,7 +224,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     );
     if (drags.length > 0 && !isCanceled) moveDragged(drags);
     if (sizes.length > 0) routedEdges = withResizedIcons(routedEdges, session.getDiagram(), sizes);
-    if (sizes.length > 0) setState({ nodes: applyNodeChanges([...sizes], getState().nodes) });
+    if (sizes.length > 0) setState({ nodes: new NodeChangeset<FlowNode>(sizes).applyTo(getState().nodes) });
     if (frame === 0 && sizes.length > 0) frame = requestAnimationFrame(flushMoves);
     const selections = changes.filter((change) => change.type === "select");
     if (selections.length === 0) return;

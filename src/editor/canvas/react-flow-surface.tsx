@@ -1,12 +1,12 @@
 import {
   Background,
   BackgroundVariant,
-  type EdgeChange,
+  type EdgeChangeset,
   type EdgeTypes,
-  type NodeChange,
+  type NodeChangeset,
   type NodeTypes,
   ReactFlow,
-  useStoreApi,
+  useReactFlowStoreApi,
 } from "@xyflow/react";
 import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
@@ -111,7 +111,7 @@ export function FlowSurface() {
       panActivationKeyCode={null}
       multiSelectionKeyCode={null}
       selectionOnDrag={tool === "select" && !isTouch && !isSpaceHeld}
-      paneClickDistance={3}
+      paneDragThreshold={3}
       panOnDrag={isPanning || (isTouch && inkToolOf(tool) !== "area") ? bothButtons : middleButton}
       panOnScroll
       panOnScrollSpeed={1}
@@ -155,7 +155,7 @@ const layers = (
 
 function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
   const tools = useCanvasTools();
-  const flowStore = useStoreApi();
+  const { optionsStore, selectionStore } = useReactFlowStoreApi();
   useAreaSelection(tools);
   return useMemo(() => {
     const { canvas, session, view } = tools;
@@ -171,8 +171,8 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       const mayDragSelection =
         event.type !== "click" && session.getState().selectedNodes.has(itemIdAt(event.target) ?? "");
       const multiSelectionActive = extendsSelection(event) && !mayDragSelection;
-      if (flowStore.getState().multiSelectionActive !== multiSelectionActive)
-        flowStore.setState({ multiSelectionActive });
+      if (optionsStore.getState().multiSelectionActive !== multiSelectionActive)
+        optionsStore.setState({ multiSelectionActive });
     };
     const onPointerDown = (event: MouseEvent | ReactTouchEvent) => {
       readModifiers(event);
@@ -193,12 +193,14 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       canvas.setState({ menu: { point: clientPoint(event), on } });
     };
     // While the button is down on empty canvas, `useAreaSelection` and `onPaneClick` decide the selection.
-    const isPanePressed = (): boolean => flowStore.getState().userSelectionRect !== null;
+    const isPanePressed = (): boolean => selectionStore.getState().userSelectionRect !== null;
     return {
-      onNodesChange: (changes: readonly NodeChange<FlowNode>[]) =>
-        canvas.changeNodes(isPanePressed() ? changes.filter(({ type }) => type !== "select") : changes),
-      onEdgesChange: (changes: readonly EdgeChange[]) => {
-        if (!isPanePressed()) canvas.changeEdgeSelection(changes.filter((change) => change.type === "select"));
+      onNodesChange: (changeset: NodeChangeset<FlowNode>) => {
+        const changes = changeset.toArray();
+        canvas.changeNodes(isPanePressed() ? changes.filter(({ type }) => type !== "select") : changes);
+      },
+      onEdgesChange: (changeset: EdgeChangeset<FlowEdge>) => {
+        if (!isPanePressed()) canvas.changeEdgeSelection(changeset.getByType("select"));
       },
       onNodeMouseEnter: ({ buttons }: MouseEvent, { id, type }: FlowNode) => {
         // Skip hover updates during a zoomed-out drag, because every move enters a different node.
@@ -294,7 +296,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (isPane && isEditable(session)) addAnnotationAt(tools, "text", view.toCanvas(clientPoint(event)));
       },
     };
-  }, [tools, flowStore, setIsAutoPanEnabled]);
+  }, [tools, optionsStore, selectionStore, setIsAutoPanEnabled]);
 }
 
 /**

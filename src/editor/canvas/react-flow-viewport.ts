@@ -1,4 +1,12 @@
-import { type ReactFlowState, useReactFlow, useStore, useStoreApi, type Viewport } from "@xyflow/react";
+import {
+  type ReactFlowState,
+  useOptionsStore,
+  useReactFlow,
+  useReactFlowStoreApi,
+  useViewportStore,
+  type Viewport,
+  type ViewportStore,
+} from "@xyflow/react";
 import { useLayoutEffect, useMemo, useState } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
@@ -104,14 +112,12 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
     const limit = (zoom: number) => clamp(zoom, Math.min(zoomBounds.min, flow.getZoom()), zoomBounds.max);
     let heading: Viewport | null = null;
     const centerIn = (area: Box, box: Box, zoom: number, isInstant?: boolean): void => {
-      const [viewport, options] = [centeredViewport(area, box, zoom), animationOptions(isInstant)];
+      const viewport = centeredViewport(area, box, zoom);
       const arrive = (): void => {
         if (heading === viewport) heading = null;
       };
       heading = viewport;
-      void flow.setViewport(viewport, options).then(arrive);
-      // The promise never settles if the user interrupts the animation.
-      setTimeout(() => requestAnimationFrame(arrive), 2 * options.duration);
+      void flow.setViewport(viewport, animationOptions(isInstant)).then(arrive);
     };
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
@@ -187,14 +193,14 @@ const elementOf = (state: ReactFlowState) => state.domNode;
 
 /** Returns the React Flow element that matches a selector, or null before it mounts. */
 export function useLayer(selector: string): Element | null {
-  const flow = useStore(elementOf);
+  const flow = useOptionsStore(elementOf);
   return useMemo(() => flow?.querySelector(selector) ?? null, [flow, selector]);
 }
 
-const zoomPercent = (state: ReactFlowState) => Math.round(state.transform[2] * 100);
+const zoomPercent = (state: ViewportStore) => Math.round(state.transform[2] * 100);
 
 export function useZoomPercent(): number {
-  return useStore(zoomPercent);
+  return useViewportStore(zoomPercent);
 }
 
 const stepsPerDoubling = 4;
@@ -204,14 +210,14 @@ export function unitsPerPixel(zoom: number): number {
   return Math.max(1, 2 ** (Math.ceil(-stepsPerDoubling * Math.log2(zoom) - 1e-9) / stepsPerDoubling));
 }
 
-const unitsPerPixelOf = ({ transform: [, , zoom] }: ReactFlowState) => unitsPerPixel(zoom);
+const unitsPerPixelOf = ({ transform: [, , zoom] }: ViewportStore) => unitsPerPixel(zoom);
 
 export function useUnitsPerPixel(): number {
-  return useStore(unitsPerPixelOf);
+  return useViewportStore(unitsPerPixelOf);
 }
 
 export function useOnMove(listener: () => void): void {
-  const store = useStoreApi();
+  const store = useReactFlowStoreApi().viewportStore;
   useLayoutEffect(
     () => store.subscribe(({ transform }, before) => transform !== before.transform && listener()),
     [store, listener],
@@ -220,7 +226,7 @@ export function useOnMove(listener: () => void): void {
 
 /** Calls the listener with the current zoom level, and again whenever it changes. */
 export function useOnZoom(listener: (zoom: number) => void): void {
-  const store = useStoreApi();
+  const store = useReactFlowStoreApi().viewportStore;
   useLayoutEffect(() => {
     let lastZoom = store.getState().transform[2];
     listener(lastZoom);
@@ -236,16 +242,17 @@ export function useOnZoom(listener: (zoom: number) => void): void {
 export type AreaDragListener = (isExtending: boolean) => (area: Box) => void;
 
 export function useOnAreaDrag(listener: AreaDragListener): void {
-  const store = useStoreApi();
+  const { optionsStore, selectionStore, viewportStore } = useReactFlowStoreApi();
   useLayoutEffect(() => {
     let onMove: ((area: Box) => void) | undefined;
-    return store.subscribe((state, before) => {
-      const rect = state.userSelectionRect;
-      if (!state.userSelectionActive || rect === null || rect === before.userSelectionRect) return;
-      if (!before.userSelectionActive) onMove = listener(state.multiSelectionActive);
-      const [x, y, zoom] = state.transform;
+    return selectionStore.subscribe(({ userSelectionRect: rect }, before) => {
+      // A press sets an empty area, which only a drag changes.
+      if (rect === null || before.userSelectionRect === null) return;
+      const { userSelectionActive, multiSelectionActive } = optionsStore.getState();
+      if (!userSelectionActive) onMove = listener(multiSelectionActive);
+      const [x, y, zoom] = viewportStore.getState().transform;
       const topLeft = { x: (rect.x - x) / zoom, y: (rect.y - y) / zoom };
       onMove?.({ ...topLeft, width: rect.width / zoom, height: rect.height / zoom });
     });
-  }, [store, listener]);
+  }, [optionsStore, selectionStore, viewportStore, listener]);
 }
