@@ -3,7 +3,7 @@ import { findEditorAsset } from "../lib/editor-assets.mjs";
 
 /** The editor loads each of these on demand, so its build has one module per file. */
 const dataModules = [
-  /^@fontsource\/inter\/.*\.woff\?inline$/,
+  /^@fontsource\/inter\/.*\.woff2\?inline$/,
   /\.(?:plimsoll|question)\.json\?raw$/,
   /\.answer\.json$/,
 ];

@@ -30,7 +30,7 @@ declare namespace WebAssembly {
 }
 
 /** The bundler inlines the font as a data URL. */
-declare module "*.woff?inline" {
+declare module "*.woff2?inline" {
   const dataUrl: string;
   // biome-ignore lint/style/noDefaultExport: the bundler generates a default export.
   export default dataUrl;
