@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
@@ -45,9 +45,9 @@ describe.each(folders)("%s", (name) => {
     expect(check(loadKindFolder(name))).toEqual([]);
   });
 
-  test("either rejects the settings or has a finite latency, for any input that the form allows", () => {
+  test("either rejects the settings or has a finite latency, for any input that the form allows", async () => {
     const { kind } = loadKindFolder(name);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrarySettings(kind.form), (raw) => {
         if (kind.check(raw).length > 0) return;
         const serving = kind.serving(raw);

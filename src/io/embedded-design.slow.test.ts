@@ -1,5 +1,5 @@
 import { deflateSync, inflateSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readXml } from "#tests/support/io/xml.ts";
 import { embedInSvg, readFromSvg } from "./embedded-design.ts";
@@ -45,7 +45,7 @@ function tinyPng(...extraChunks: readonly Buffer[]): Uint8Array {
 function chunksOf(png: Uint8Array): readonly { type: string; data: Buffer; hasValidCrc: boolean }[] {
   const bytes = Buffer.from(png);
   const chunks = [];
-  for (let offset = 8; offset < bytes.length; ) {
+  for (let offset = 8; offset < bytes.length;) {
     const size = bytes.readUInt32BE(offset);
     const body = bytes.subarray(offset + 4, offset + 8 + size);
     chunks.push({
@@ -63,8 +63,8 @@ const svg =
   '<svg xmlns="http://www.w3.org/2000/svg">\n<title>A &lt;design&gt;</title>\n<rect width="1" height="1"/>\n</svg>';
 
 describe("a design embedded in an SVG", () => {
-  test("round-trips, and the SVG stays well-formed", () => {
-    fc.assert(
+  test("round-trips, and the SVG stays well-formed", async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const withDesign = embedInSvg(svg, text);
         expect(readFromSvg(withDesign)).toBe(text);
@@ -84,8 +84,8 @@ describe("a design embedded in an SVG", () => {
 });
 
 describe("a design embedded in a PNG", () => {
-  test("round-trips in a chunk after the header, and every CRC is valid", () => {
-    fc.assert(
+  test("round-trips in a chunk after the header, and every CRC is valid", async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const withDesign = embedInPng(tinyPng(), text);
         expect(readFromPng(withDesign)).toBe(text);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { computeImageSize, maxImagePixels, maxImageSide } from "./image-size.ts";
 
@@ -10,9 +10,9 @@ test("computeImageSize scales a wide diagram down to the browser's max side leng
   expect(computeImageSize(20_000, 100, 2).width).toBe(maxImageSide);
 });
 
-test("computeImageSize stays within browser limits and preserves the aspect ratio", () => {
+test("computeImageSize stays within browser limits and preserves the aspect ratio", async () => {
   const side = fc.integer({ min: 100, max: 200_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(side, side, fc.constantFrom(1, 2), (width, height, requestedScale) => {
       const size = computeImageSize(width, height, requestedScale);
       expect(Math.max(size.width, size.height)).toBeLessThanOrEqual(maxImageSide);

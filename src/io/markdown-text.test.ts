@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { cellsOf } from "#tests/support/io/markdown.ts";
 import { escapeMarkdown, markdownTable } from "./markdown-text.ts";
@@ -12,8 +12,8 @@ const columns = [
 ] as const;
 
 describe("Markdown escaping", () => {
-  test("preserves the rendered text on one line", () => {
-    fc.assert(
+  test("preserves the rendered text on one line", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 60 }), (text) => {
         const escaped = escapeMarkdown(text);
         expect(escaped).not.toMatch(/[\r\n]/);
@@ -22,8 +22,8 @@ describe("Markdown escaping", () => {
     );
   });
 
-  test("escapes every pipe, bracket, and backtick", () => {
-    fc.assert(
+  test("escapes every pipe, bracket, and backtick", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(..."ab|`[]<*\\&#"), maxLength: 30 }), (text) => {
         expect(escapeMarkdown(text).replace(/\\[!-/:-@[-`{-~]/g, "")).not.toMatch(/[|`[\]<*\\&#]/);
       }),
@@ -40,8 +40,8 @@ describe("Markdown escaping", () => {
     expect(escapeMarkdown(text)).toBe(markdown);
   });
 
-  test("preserves a table's column count for any cell content", () => {
-    fc.assert(
+  test("preserves a table's column count for any cell content", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ unit: "grapheme" }), fc.string({ unit: fc.constantFrom(..."|\\\n`a") }))),
         (rows) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
@@ -48,31 +48,31 @@ function expectValidLayout(design: Design): void {
 describe("containers enclose only their members, titles fit, and nothing overlaps", () => {
   const [searchRuns, quickRuns] = [bySize({ small: 12, full: 400 }), bySize({ small: 100, full: 3000 })];
 
-  test("after a full layout", () => {
+  test("after a full layout", async () => {
     const property = fc.property(nestedDesigns(14), (design) => expectValidLayout(withLayout(design)));
-    fc.assert(property, { numRuns: searchRuns });
+    await fc.assert(property, { numRuns: searchRuns });
   });
 
-  test("after a layout that follows a drawing in which boxes overlap", () => {
+  test("after a layout that follows a drawing in which boxes overlap", async () => {
     const corners = fc.array(fc.record({ x: fc.nat(600), y: fc.nat(400) }), { minLength: 12, maxLength: 12 });
     const property = fc.property(nestedDesigns(14), corners, (design, drawn) => {
       const boxes = new Map(drawn.map((corner, index) => [`n${index}`, { ...corner, width: 80, height: 60 }]));
       expectValidLayout(snapToGrid(design, boxes));
     });
-    fc.assert(property, { numRuns: searchRuns });
+    await fc.assert(property, { numRuns: searchRuns });
   });
 
   test.each([
     ["a view", withMissingPlaced],
     ["a re-import", withLayout],
-  ])("after %s places the nodes that have no position", (_, layOut) => {
+  ])("after %s places the nodes that have no position", async (_, layOut) => {
     const property = fc.property(nestedDesigns(40), fc.integer({ min: 1, max: 30 }), (design, count) =>
       expectValidLayout(layOut(withFirstPlaced(design, count))),
     );
-    fc.assert(property, { numRuns: quickRuns });
+    await fc.assert(property, { numRuns: quickRuns });
   });
 
-  test("after typed text adds groups line by line", () => {
+  test("after typed text adds groups line by line", async () => {
     const names = fc.uniqueArray(fc.nat(20), { minLength: 1, maxLength: 5 });
     const line = fc.tuple(names, fc.constantFrom("", "eu", "payments and billing for the checkout team in europe"));
     const property = fc.property(fc.array(line, { maxLength: 5 }), (lines) => {
@@ -83,7 +83,7 @@ describe("containers enclose only their members, titles fit, and nothing overlap
       }
       expectValidLayout(design);
     });
-    fc.assert(property, { numRuns: searchRuns });
+    await fc.assert(property, { numRuns: searchRuns });
   });
 });
 

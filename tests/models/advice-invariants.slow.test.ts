@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { bySize, isFullSize } from "../support/sample-size.ts";
@@ -8,14 +8,14 @@ import { withAdvancedSettings } from "./random-advanced-settings.ts";
 import { randomDesign } from "./random-designs.ts";
 import { randomTiers } from "./random-tiers.ts";
 
-function checkInvariants(
+async function checkInvariants(
   designs: Parameters<typeof designWithSlos>[0],
   seed: number,
   [small, full]: readonly [number, number],
   withFixes: boolean,
-): Tally {
+): Promise<Tally> {
   const tally = { failing: 0, unsteady: 0, fixes: 0, withheldFixes: 0, bottlenecks: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(designWithSlos(designs), (testCase) => {
       expect(findAdviceViolations(testCase, tally, withFixes)).toEqual([]);
     }),
@@ -24,23 +24,23 @@ function checkInvariants(
   return tally;
 }
 
-it("advice on random designs reports no false SLO pass, harmful fix, or wrong bottleneck", () => {
-  const { failing, fixes, bottlenecks, withheldFixes } = checkInvariants(randomDesign, 1, [20, 180], true);
+it("advice on random designs reports no false SLO pass, harmful fix, or wrong bottleneck", async () => {
+  const { failing, fixes, bottlenecks, withheldFixes } = await checkInvariants(randomDesign, 1, [20, 180], true);
   expect(Math.min(failing, fixes, bottlenecks)).toBeGreaterThan(bySize({ small: 3, full: 50 }));
   if (isFullSize) expect(withheldFixes).toBeGreaterThan(0);
 });
 
-it("advice on blocking tiers reports no false SLO pass or wrong bottleneck", () => {
-  const { unsteady, bottlenecks } = checkInvariants(randomTiers, 2, [8, 150], false);
+it("advice on blocking tiers reports no false SLO pass or wrong bottleneck", async () => {
+  const { unsteady, bottlenecks } = await checkInvariants(randomTiers, 2, [8, 150], false);
   expect(Math.min(unsteady, bottlenecks)).toBeGreaterThan(bySize({ small: 1, full: 50 }));
 });
 
-it("advice on blocking tiers offers no harmful fix", () => {
-  expect(checkInvariants(randomTiers, 2, [1, 20], true).fixes).toBeGreaterThan(bySize({ small: 0, full: 40 }));
+it("advice on blocking tiers offers no harmful fix", async () => {
+  expect((await checkInvariants(randomTiers, 2, [1, 20], true)).fixes).toBeGreaterThan(bySize({ small: 0, full: 40 }));
 });
 
-it("advice invariants hold with optional calls, per-journey work, round trips, limited or shared CPU, and full queues", () => {
-  const { failing, fixes, bottlenecks } = checkInvariants(withAdvancedSettings(randomDesign), 3, [4, 50], true);
+it("advice invariants hold with optional calls, per-journey work, round trips, limited or shared CPU, and full queues", async () => {
+  const { failing, fixes, bottlenecks } = await checkInvariants(withAdvancedSettings(randomDesign), 3, [4, 50], true);
   expect(Math.min(failing, fixes, bottlenecks)).toBeGreaterThan(bySize({ small: 0, full: 15 }));
 });
 

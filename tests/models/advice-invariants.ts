@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { offeredFixes, withOfferedFixes } from "#src/analysis/advice/offered-fixes.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";

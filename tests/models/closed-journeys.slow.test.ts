@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { explainMetric } from "#src/analysis/metrics/definitions/explain-metric.ts";
@@ -177,8 +177,8 @@ const networks = fc.record({
 });
 
 describe("a random closed network", () => {
-  it("stays within its bounds, satisfies Little's law, and never loses throughput as users are added", () => {
-    fc.assert(
+  it("stays within its bounds, satisfies Little's law, and never loses throughput as users are added", async () => {
+    await fc.assert(
       fc.property(networks, ({ stations, thinkTimeMs, users }) => {
         const builder = new ModelBuilder();
         const steps = stations.map(({ variability, isHeld, share, ...settings }, index) => {

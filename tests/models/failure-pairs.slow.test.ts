@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { answerQuestion } from "#src/analysis/advice/what-if/answer-question.ts";
@@ -34,10 +34,13 @@ const fleet = fc.record({
   mttrMinutes: fc.integer({ min: 5, max: 60 }),
   percentBusy: fc.integer({ min: 21, max: 49 }),
 });
-const samples = fc.sample(fc.noBias(fc.record({ "a-api": fleet, "b-api": fleet, "c-api": fleet, "d-api": fleet })), {
-  seed: 51,
-  numRuns: 8,
-});
+const samples = await fc.sample(
+  fc.noBias(fc.record({ "a-api": fleet, "b-api": fleet, "c-api": fleet, "d-api": fleet })),
+  {
+    seed: 51,
+    numRuns: 8,
+  },
+);
 
 /** Three services in a chain, and one with its own users. Each SLO is 25% above the normal p99. */
 function seededDesign(fleets: (typeof samples)[number]): Design {

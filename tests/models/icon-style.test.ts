@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-styles.ts";
@@ -115,8 +115,8 @@ const diagrams = fc
     return { ...emptyDesign(), nodes: indexById(items), edges: indexById(edges), annotations: indexById(arrows) };
   });
 
-test("every line ends within 4 units of a visible icon, name, or card", () => {
-  fc.assert(
+test("every line ends within 4 units of a visible icon, name, or card", async () => {
+  await fc.assert(
     fc.property(diagrams, fc.constantFrom(1, 0.7, 0.5, 0.3), (design, zoom) => {
       const lineCount = design.edges.size + design.annotations.size;
       expect(strayTips(sketch(design, { zoom }), 2 * lineCount)).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
@@ -88,12 +88,12 @@ test("sequences agree with the analysis of templates and sketches, with and with
   expect(compared).toBeGreaterThan(200);
 });
 
-test("sequences add up to the mean in random designs with timeouts, quorums, and fallbacks", () => {
+test("sequences add up to the mean in random designs with timeouts, quorums, and fallbacks", async () => {
   const property = fc.property(randomDesign, fc.nat(), ({ file }, seed) => {
     const opened = readDesignFile(file, kindDirectory);
     if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
     for (const design of [opened.value, withRandomRoutes(opened.value, seed)])
       for (const report of reportsOf(design)) expectConsistentTimes(design, report);
   });
-  fc.assert(property, { seed: 48, numRuns: bySize({ small: 20, full: 100 }), endOnFailure: true });
+  await fc.assert(property, { seed: 48, numRuns: bySize({ small: 20, full: 100 }), endOnFailure: true });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import api from "#library/external-api/definition.ts";
 import service from "#library/service/definition.ts";
@@ -119,10 +119,10 @@ describe("a model server", () => {
   });
 });
 
-it("a model uses any speed that the user set", () => {
+it("a model uses any speed that the user set", async () => {
   const amount = fc.integer({ min: 1, max: 100_000 });
   const keys = fc.constantFrom("latencyMs", "capacityPerSecond", "concurrency");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(api, service), keys, amount, amount, (kind, key, value, outputTokens) => {
       expectNear(Number(kind.resolve({ model: "Llama 8B", outputTokens, [key]: value })[key]), value);
     }),

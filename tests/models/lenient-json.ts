@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /**
  * A value and its lenient JSON text, which may have comments, trailing commas, unquoted keys, and nonstandard quotes.
@@ -29,7 +29,7 @@ export const lenientJson: fc.Arbitrary<LenientJson> = fc
       list: fc.array(tie("value"), { maxLength: 4 }),
       record: fc.dictionary(key, tie("value"), { maxKeys: 4, noNullPrototype: true }),
     })).record,
-    fc.infiniteStream(fc.nat(997)),
+    fc.iterator(fc.nat(997), { minLength: Number.POSITIVE_INFINITY }),
   )
   .map(([value, choices]) => ({ value, text: serialize(value, (bound) => (choices.next().value ?? 0) % bound) }));
 

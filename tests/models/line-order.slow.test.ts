@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { contentOf } from "#tests/support/io/text-syntax.ts";
@@ -28,9 +28,9 @@ const sketches = [
   ...generatedDesigns(bySize({ small: 3, full: 10 }), 20),
 ];
 
-test.each(sketches)("keeps the types, settings, and rates of $id if its lines are shuffled", ({ text }) => {
+test.each(sketches)("keeps the types, settings, and rates of $id if its lines are shuffled", async ({ text }) => {
   const lines = statementsOf(text);
   const expected = meaningOf(text);
-  const shuffles = fc.sample(fc.shuffledSubarray(lines, { minLength: lines.length }), { seed: 1, numRuns: 3 });
+  const shuffles = await fc.sample(fc.shuffledSubarray(lines, { minLength: lines.length }), { seed: 1, numRuns: 3 });
   for (const order of [lines.toReversed(), ...shuffles]) expect(meaningOf(order.join("\n"))).toEqual(expected);
 });

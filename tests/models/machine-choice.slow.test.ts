@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
@@ -105,7 +105,7 @@ test("warns about an estimated machine", () => {
 
 const machineKinds = [...catalog.values()].filter(({ form }) => form.some(({ name }) => name === "machine"));
 
-test.each(machineKinds)("a larger machine never serves less or costs less: $id", (kind) => {
+test.each(machineKinds)("a larger machine never serves less or costs less: $id", async (kind) => {
   const base = resolve("service", {});
   const measure = (rawSettings: Settings) => ({
     capacity: kind.serving(rawSettings)?.capacityPerSecond ?? 0,
@@ -126,7 +126,7 @@ test.each(machineKinds)("a larger machine never serves less or costs less: $id",
         expect(values, `${metric} of ${machine?.id} on ${hosting.id}`).toEqual([...values].sort((a, b) => a - b));
       }
     });
-    fc.assert(isMonotonic, { numRuns: 3 });
+    await fc.assert(isMonotonic, { numRuns: 3 });
   }
 });
 
@@ -187,25 +187,28 @@ test.each<[string, string, string, (id: string) => object]>([
     "aws_msk_cluster",
     (id) => ({ number_of_broker_nodes: 3, broker_node_group_info: [{ instance_type: id }] }),
   ],
-])("%s gives the same result if its machine is typed, imported, or chosen", (name, hostingId, type, attributesOf) => {
-  const nodeOf = ({ nodes }: Design) =>
-    [...nodes.values()].find(({ kind }) => kind !== "client") ?? expect.unreachable();
-  const resultOf = ({ kind, settings }: DesignNode) => {
-    const { cost, nodes } = report(kind, settings);
-    return [cost.monthlyTotal, nodes.map(({ offeredUtilization }) => offeredUtilization)];
-  };
-  const unsized = nodeOf(sketchFrom(`users 200/s -> ${name}`));
-  const kind = catalog.get(unsized.kind) ?? expect.unreachable();
-  const machines = machinesFor(hostingsOf(kind.id).find(({ id }) => id === hostingId) ?? null);
-  const isSame = fc.property(fc.constantFrom(...machines.map(({ id }) => id)), (id) => {
-    const resources = [{ mode: "managed", type, name: "orders", instances: [{ attributes: attributesOf(id) }] }];
-    const state = JSON.stringify({ version: 4, terraform_version: "1.9.0", resources });
-    const files = [{ path: "main.tfstate", text: state }] as const;
-    const graph = unwrap(readGraph({ files, findFile: () => undefined }));
-    const imported = unwrap(buildImport({ graph, files, formats: [] }, {})).design;
-    const chosen = resultOf({ ...unsized, settings: withMachine(kind, unsized.settings ?? {}, id) });
-    expect(resultOf(nodeOf(sketchFrom(`users 200/s -> ${name} (${id})`))), "typed").toEqual(chosen);
-    expect(resultOf(nodeOf(imported)), "imported").toEqual(chosen);
-  });
-  fc.assert(isSame, { numRuns: 3 });
-});
+])(
+  "%s gives the same result if its machine is typed, imported, or chosen",
+  async (name, hostingId, type, attributesOf) => {
+    const nodeOf = ({ nodes }: Design) =>
+      [...nodes.values()].find(({ kind }) => kind !== "client") ?? expect.unreachable();
+    const resultOf = ({ kind, settings }: DesignNode) => {
+      const { cost, nodes } = report(kind, settings);
+      return [cost.monthlyTotal, nodes.map(({ offeredUtilization }) => offeredUtilization)];
+    };
+    const unsized = nodeOf(sketchFrom(`users 200/s -> ${name}`));
+    const kind = catalog.get(unsized.kind) ?? expect.unreachable();
+    const machines = machinesFor(hostingsOf(kind.id).find(({ id }) => id === hostingId) ?? null);
+    const isSame = fc.property(fc.constantFrom(...machines.map(({ id }) => id)), (id) => {
+      const resources = [{ mode: "managed", type, name: "orders", instances: [{ attributes: attributesOf(id) }] }];
+      const state = JSON.stringify({ version: 4, terraform_version: "1.9.0", resources });
+      const files = [{ path: "main.tfstate", text: state }] as const;
+      const graph = unwrap(readGraph({ files, findFile: () => undefined }));
+      const imported = unwrap(buildImport({ graph, files, formats: [] }, {})).design;
+      const chosen = resultOf({ ...unsized, settings: withMachine(kind, unsized.settings ?? {}, id) });
+      expect(resultOf(nodeOf(sketchFrom(`users 200/s -> ${name} (${id})`))), "typed").toEqual(chosen);
+      expect(resultOf(nodeOf(imported)), "imported").toEqual(chosen);
+    });
+    await fc.assert(isSame, { numRuns: 3 });
+  },
+);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { formatLoadLimit } from "#src/analysis/metrics/text/format-verdict.ts";
@@ -138,7 +138,7 @@ it("takes a fixed time plus a time per record for a batch", () => {
   expectNear(timeOf(2001) - timeOf(1001), timeOf(1001) - timeOf(1), 1e-2);
 });
 
-it("never changes a configured capacity, latency, or distribution for a machine, workload, or payload", () => {
+it("never changes a configured capacity, latency, or distribution for a machine, workload, or payload", async () => {
   const kinds = ["service", "relational-database", "cache", "stream", "load-balancer", "search-index"];
   const speeds = fc.oneof(
     fc.record({
@@ -148,7 +148,7 @@ it("never changes a configured capacity, latency, or distribution for a machine,
     fc.constant({ concurrency: 7, serviceTimeDistribution: { percentiles: { 50: 4, 99: 20 } } }),
   );
   const machines = fc.constantFrom("t3.micro", "c7g.4xlarge", "n2-standard-8", "Standard_D64s_v5");
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...kinds),
       speeds,

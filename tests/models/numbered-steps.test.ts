@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { drawnSteps, edgeStepNumbers, withStoredSteps } from "#src/analysis/appearance/drawn-steps.ts";
@@ -98,7 +98,7 @@ test.each([0, -1.5, Number.NaN])("rejects the step number %d", (number) => {
   expect(setEdgeSteps(numbered, { id: "to-lock", steps: [number] }).ok).toBe(false);
 });
 
-test("changing a name, type, rate, or setting renumbers nothing", () => {
+test("changing a name, type, rate, or setting renumbers nothing", async () => {
   const nodeIds = fc.constantFrom(...sketch.nodes.keys());
   const nodeFields = fc.oneof(
     fc.record({ name: fc.constantFrom("Cart (Redis)", "Kafka", "CDN", "Read replica", "Admins") }),
@@ -116,7 +116,7 @@ test("changing a name, type, rate, or setting renumbers nothing", () => {
       return edited.ok ? finishEdit(design, edited.value) : design;
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edits, { minLength: 1, maxLength: 5 }), (changes) => {
       expect(numbersOf(changes.reduce((design, change) => change(design), numbered))).toEqual(numbersOf(numbered));
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A component with a random call count per upstream request and a random capacity. */
 const component = fc.record({

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { catalog } from "#library/catalog.ts";
 
 const callSettings = fc.constantFrom(

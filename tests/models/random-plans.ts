@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const tier = fc.record({
   kind: fc.constantFrom("service", "web-server"),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
@@ -96,8 +96,8 @@ it.each(generatedDesigns(bySize({ small: 2, full: 12 }), 14))(
   },
 );
 
-it("keeps the rates of random designs if routes list every caller", () => {
-  for (const { file } of fc.sample(randomDesign, { seed: 1, numRuns: bySize({ small: 80, full: 1000 }) })) {
+it("keeps the rates of random designs if routes list every caller", async () => {
+  for (const { file } of await fc.sample(randomDesign, { seed: 1, numRuns: bySize({ small: 80, full: 1000 }) })) {
     const design = readDesignFile(file, kindDirectory);
     if (!design.ok) throw new Error(JSON.stringify(design.problem));
     expect(callRates(withListedCallers(design.value)), file).toEqual(callRates(design.value));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { compileDesign } from "#src/analysis/compile/compile-design.ts";
@@ -42,13 +42,13 @@ const line = fc
   .map(([first, steps]) => `app -> ${first}${steps.join("")}`);
 const lines = fc.array(line, { maxLength: 3 }).map((all) => all.join("\n"));
 
-test("random blocks give one positioned error, or routes that survive an export", () => {
+test("random blocks give one positioned error, or routes that survive an export", async () => {
   const property = fc.property(lines, lines, lines, (outside, reads, writes) => {
     const read = openText("a", `${outside}\njourney A: reads 9/s {\n${reads}\n}\njourney B: writes 1/s { ${writes}`);
     if (!read.ok) expect(read.problem).toMatchObject([{ line: expect.any(Number), column: expect.any(Number) }]);
     else if (compileDesign(read.value, catalog).ok) expect(routesOf(reopen(read.value))).toEqual(routesOf(read.value));
   });
-  fc.assert(property, { seed: 1, numRuns: bySize({ small: 100, full: 1000 }) });
+  await fc.assert(property, { seed: 1, numRuns: bySize({ small: 100, full: 1000 }) });
 });
 
 test.each(["api: x0.3", "api 1: weight 3 x0.5, api 2"])("text export keeps a listed router's counts: %s", (targets) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
@@ -177,7 +177,7 @@ describe("advice for a sharded database", () => {
   });
 });
 
-it("gives the same results for settings as for the same topology drawn component by component", () => {
+it("gives the same results for settings as for the same topology drawn component by component", async () => {
   const topology = fc.record({
     shards: fc.integer({ min: 1, max: 6 }),
     replicasPerShard: fc.integer({ min: 0, max: 3 }),
@@ -190,7 +190,7 @@ it("gives the same results for settings as for the same topology drawn component
     reads: fc.integer({ min: 50, max: 600 }),
     writes: fc.integer({ min: 10, max: 200 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(topology, ({ reads, writes, concurrency, commonCauseShare, ...settings }) => {
       const { shards, replicasPerShard, hotShardShare, ...primarySettings } = settings;
       const size = { ...serves(concurrency, concurrency), commonCauseShare };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
 import { findDesignViolations } from "./check-design-invariants.ts";
@@ -209,7 +209,7 @@ describe("region outage recovery", () => {
   });
 });
 
-it("every metric is finite for any storage settings", () => {
+it("every metric is finite for any storage settings", async () => {
   const size = fc.option(fc.double({ min: 1, max: 1e15, noNaN: true }));
   const storageSettings = fc.record({
     diskBytes: size,
@@ -236,7 +236,7 @@ it("every metric is finite for any storage settings", () => {
     },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       storageSettings,
       required,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
@@ -57,8 +57,8 @@ const simulationOnlySettings = fc.record({
 });
 
 describe("simulation plan", () => {
-  it("exists for any valid design, with tables that match the model and cache choices that match the hit ratios", () => {
-    fc.assert(
+  it("exists for any valid design, with tables that match the model and cache choices that match the hit ratios", async () => {
+    await fc.assert(
       fc.property(randomDesign, ({ file }) => {
         const { plan, compiled } = planFromFile(file, null);
         const { model, behavior, timeline } = plan;
@@ -82,8 +82,8 @@ describe("simulation plan", () => {
     );
   });
 
-  it("accepts simulation-only settings without changing the analytic model", () => {
-    fc.assert(
+  it("accepts simulation-only settings without changing the analytic model", async () => {
+    await fc.assert(
       fc.property(randomDesign, simulationOnlySettings, ({ file }, extra) => {
         const text = v.parse(tables, JSON.parse(file));
         const ids = [...text.nodes, ...text.edges].map(({ id }) => id);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { compareDesigns } from "#src/analysis/comparison/compare-designs.ts";
@@ -24,8 +24,8 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 
 const whiteboard = whiteboardDesign();
 
-function forAnyStyles(design: Design, check: (styled: Design) => void, numRuns = 10): void {
-  fc.assert(fc.property(styledDesigns(design), check), { seed: 1, numRuns, endOnFailure: true });
+async function forAnyStyles(design: Design, check: (styled: Design) => void, numRuns = 10): Promise<void> {
+  await fc.assert(fc.property(styledDesigns(design), check), { seed: 1, numRuns, endOnFailure: true });
 }
 
 function unwrap<Value>(result: Result<Value, unknown>): Value {
@@ -44,10 +44,10 @@ const stylesOf = ({ nodes, edges, annotations }: Design) =>
 
 test.each(realisticDesigns.filter((_, index) => index % 4 === 0))(
   "styles change no guess or metric of $id",
-  ({ open }) => {
+  async ({ open }) => {
     const plain = inferTraffic(open());
     const report = reportOf(plain);
-    forAnyStyles(
+    await forAnyStyles(
       open(),
       (styled) => {
         const inferred = inferTraffic(styled);
@@ -60,8 +60,8 @@ test.each(realisticDesigns.filter((_, index) => index % 4 === 0))(
   },
 );
 
-test("a style is a drawing change that undo reverts and a comparison doesn't mark", () => {
-  forAnyStyles(whiteboard, (styled) => {
+test("a style is a drawing change that undo reverts and a comparison doesn't mark", async () => {
+  await forAnyStyles(whiteboard, (styled) => {
     const change = diffDesigns(whiteboard, styled);
     expect(changeScopeOf(change)).toBe("drawing");
     expect(applyChange(styled, invertChange(change))).toEqual(whiteboard);
@@ -74,8 +74,8 @@ test("a style is a drawing change that undo reverts and a comparison doesn't mar
   });
 });
 
-test("styles survive a share link and the clipboard", () => {
-  forAnyStyles(whiteboard, (styled) => {
+test("styles survive a share link and the clipboard", async () => {
+  await forAnyStyles(whiteboard, (styled) => {
     expect(unwrap(unpackDesign(packDesign(styled), kinds))).toEqual(styled);
     const copied = printFragment(copyFragment(styled, [...styled.nodes.keys(), ...styled.annotations.keys()]));
     const fragment = unwrap(readFragment(copied, kinds));
@@ -100,8 +100,8 @@ test("two users' edits of different properties merge", () => {
 
 test.each(["Booking x8 -> Orders: timeout 2s", "Booking ~> Orders", "Fans -> Cache", writeTextSyntax(whiteboard)])(
   "styles and shapes survive text edit %#",
-  (text) => {
-    forAnyStyles(
+  async (text) => {
+    await forAnyStyles(
       whiteboard,
       (styled) => {
         expect(stylesOf(editDesign(styled, { text }).design)).toMatchObject(stylesOf(styled));
@@ -118,14 +118,14 @@ test.each([false, true])("a text export keeps a shape a shape (brief: %s)", (isB
   expect([...edges.values()].filter(({ drawnOnly }) => drawnOnly)).toHaveLength(2);
 });
 
-test("styles survive an import of a changed source", () => {
+test("styles survive an import of a changed source", async () => {
   const graph = graphOf({ api: {}, postgres: {} }, "api > postgres");
   const components = graph.components.map((each) => ({
     ...each,
     sizes: { instances: 3 },
     style: { color: "red" as const },
   }));
-  forAnyStyles(importGraph(graph).design, (styled) => {
+  await forAnyStyles(importGraph(graph).design, (styled) => {
     const { design } = importGraph({ ...graph, components }, {}, styled);
     expect(design.nodes.get("api")?.settings).toMatchObject({ instances: 3 });
     expect(design.edges.size).toBe(1);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { shownNodeIds } from "#src/analysis/appearance/views/view-members.ts";
@@ -154,15 +154,15 @@ function expectRoundTrip(design: Design): void {
 
 type Options = Pick<fc.Parameters, "seed" | "numRuns">;
 
-export function checkTypedLines(options: Options): void {
-  fc.assert(
+export async function checkTypedLines(options: Options): Promise<void> {
+  await fc.assert(
     fc.property(randomQuickAddInput, (typed) => expectRoundTrip(applyTextSyntax(typed).design)),
     options,
   );
 }
 
-export function checkWrittenDesigns(options: Options): void {
-  fc.assert(fc.property(oddlyNamedDesign, expectRoundTrip), options);
+export async function checkWrittenDesigns(options: Options): Promise<void> {
+  await fc.assert(fc.property(oddlyNamedDesign, expectRoundTrip), options);
 }
 
 const designWithViews: fc.Arbitrary<Design> = oddlyNamedDesign.chain((design) => {
@@ -181,7 +181,7 @@ const designWithViews: fc.Arbitrary<Design> = oddlyNamedDesign.chain((design) =>
 });
 
 /** Checks that views show the same components after an export, and in the text of the pane. */
-export function checkViews(options: Options): void {
+export async function checkViews(options: Options): Promise<void> {
   const property = fc.property(designWithViews, (design) => {
     const contentsOf = ({ views }: Design) =>
       Array.from(views.values(), (view) => ({
@@ -194,27 +194,27 @@ export function checkViews(options: Options): void {
     expect(contentsOf(read), text).toEqual(contentsOf(design));
     expect(editText(design, `${text}\n# comment`).design.views, text).toEqual(design.views);
   });
-  fc.assert(property, options);
+  await fc.assert(property, options);
 }
 
-export function checkTypedSketches(options: Options): void {
-  fc.assert(
+export async function checkTypedSketches(options: Options): Promise<void> {
+  await fc.assert(
     fc.property(randomSketchText, (typed) => expectRoundTrip(applyTextSyntax(typed).design)),
     options,
   );
 }
 
-export function checkAdvancedDesigns(options: Options): void {
+export async function checkAdvancedDesigns(options: Options): Promise<void> {
   const property = fc.property(withAdvancedSettings(randomDesign), ({ file }) => {
     const read = readDesignFile(file, kindDirectory);
     if (!read.ok) throw new Error(read.problem[0]?.message);
     expectRoundTrip(read.value);
   });
-  fc.assert(property, options);
+  await fc.assert(property, options);
 }
 
 /** Checks that an export with random damage either opens or gives an error with a position. */
-export function checkDamagedExports(options: Options): void {
+export async function checkDamagedExports(options: Options): Promise<void> {
   const edit = fc.tuple(fc.nat(), fc.nat(40), fc.constantFrom("", "\n", ...'"{}[],:#@\\'.split(""), " -> ", "- ", "9"));
   const property = fc.property(randomSketchText, fc.array(edit, { maxLength: 3 }), (typed, edits) => {
     const text = edits.reduce(
@@ -225,5 +225,5 @@ export function checkDamagedExports(options: Options): void {
     if (read.ok) expectRoundTrip(read.value);
     else expect(read.problem, text).toMatchObject([{ line: expect.any(Number) }]);
   });
-  fc.assert(property, options);
+  await fc.assert(property, options);
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
@@ -56,9 +56,9 @@ function findOptimisticJourneys(journeys: readonly SolverJourney[], measured: Re
   });
 }
 
-it("never reports a journey as healthy or an SLO as met if the simulation disagrees", () => {
+it("never reports a journey as healthy or an SLO as met if the simulation disagrees", async () => {
   let healthyCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(overloadedDesign, (file) => {
       const read = readDesignFile(file, kindDirectory);
       if (!read.ok) throw new Error(JSON.stringify(read.problem));

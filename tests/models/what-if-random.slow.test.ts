@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
@@ -34,8 +34,8 @@ function flowsOf(analysis: PreparedAnalysis): ReadonlyMap<string, number> {
   return flows;
 }
 
-it("a design pruned for an effect has the same flows as the full design, and flows outside it are unchanged", () => {
-  fc.assert(
+it("a design pruned for an effect has the same flows as the full design, and flows outside it are unchanged", async () => {
+  await fc.assert(
     fc.property(randomDesign, fc.nat(20), ({ file }, chosen) => {
       const { design, analysis } = analysisOf(file);
       const nodes = [...design.nodes.keys()];
@@ -65,8 +65,8 @@ function findInvalidNumbers(value: unknown, path = "$"): readonly string[] {
   return Object.entries(value).flatMap(([key, inner]) => findInvalidNumbers(inner, `${path}.${key}`));
 }
 
-it("every failure in any valid design has finite metrics and fails no more requests than are offered", () => {
-  fc.assert(
+it("every failure in any valid design has finite metrics and fails no more requests than are offered", async () => {
+  await fc.assert(
     fc.property(randomDesign, ({ file }) => {
       const { analysis } = analysisOf(file);
       const found = whatIf(analysis, catalog, { load: 1, withSpared: true });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
@@ -91,8 +91,8 @@ function visibleText(svg: string): string {
   return inside.map((match) => match[3]?.replace(/\s/g, "")).join("");
 }
 
-test("shows every word of every name, description, label, and note", () => {
-  fc.assert(
+test("shows every word of every name, description, label, and note", async () => {
+  await fc.assert(
     fc.property(diagrams, fc.boolean(), fc.boolean(), (design, isSketch, fitsColumn) => {
       const shown = visibleText(render(design, isSketch, fitsColumn));
       const written = [
@@ -106,8 +106,8 @@ test("shows every word of every name, description, label, and note", () => {
   );
 });
 
-test("draws every connection on a route of its own, from its source to its target, above a rectangle", () => {
-  fc.assert(
+test("draws every connection on a route of its own, from its source to its target, above a rectangle", async () => {
+  await fc.assert(
     fc.property(diagrams, (design) => {
       const scene = sceneOf(design, isContainer);
       const boxes = new Map([...scene.nodeBoxes, ...scene.containers.map(({ id, box }) => [id, box] as const)]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { reportAt } from "#src/analysis/compile/analyze.ts";
@@ -65,8 +65,8 @@ describe("a zone count of 3", () => {
     payloadBytes: fc.integer({ min: 100, max: 20_000 }),
   });
 
-  it("equals the same design drawn zone by zone", () => {
-    fc.assert(
+  it("equals the same design drawn zone by zone", async () => {
+    await fc.assert(
       fc.property(tiers, ({ instances, utilization, hasReplica, hasCommonCauses, operation, payloadBytes }) => {
         const failures = { commonCauseShare: hasCommonCauses ? 0.1 : 0 };
         const build = (counts: readonly number[], zones: readonly string[]) =>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { findDesignViolations } from "../models/check-design-invariants.ts";
@@ -13,8 +13,8 @@ export function checkRandomDesigns({ firstBatch }: { readonly firstBatch: number
 
   it.each(range(batches).map((batch) => firstBatch + batch))(
     `${batchSize} random designs meet every invariant (batch %i)`,
-    (batch) => {
-      fc.assert(
+    async (batch) => {
+      await fc.assert(
         fc.property(randomDesign, ({ file, constructs }) => {
           const errors = findDesignViolations(file);
           expect(errors ?? []).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { planSimulation } from "#src/analysis/compile/simulation/simulation-plan.ts";
@@ -34,14 +34,16 @@ function collectOutputs(run: KernelRun): readonly unknown[] {
   return [...early, run.record()];
 }
 
+const samplePlan = await drawPlan();
+
 describe("the WebAssembly simulator kernel", () => {
   it("is the default if WebAssembly is available", () => {
-    expect(createKernelRunFactory()(writePlan(samplePlan(), 0))).toBeInstanceOf(CompiledRun);
+    expect(createKernelRunFactory()(writePlan(samplePlan, 0))).toBeInstanceOf(CompiledRun);
   });
 
-  it("matches the JavaScript kernel bit for bit and passes its bounds checks", () => {
+  it("matches the JavaScript kernel bit for bit and passes its bounds checks", async () => {
     let runCount = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(randomPlan, (generated) => {
         if (generated === null) return;
         runCount++;
@@ -89,7 +91,7 @@ describe("the WebAssembly simulator kernel", () => {
 
   it("isolates runs that share a memory", () => {
     const start = createKernelRunFactory();
-    const serialized = Array.from({ length: 40 }, (_, replication) => writePlan(samplePlan(), replication));
+    const serialized = Array.from({ length: 40 }, (_, replication) => writePlan(samplePlan, replication));
     const runs = serialized.map(start);
     for (let timeMs = 100; timeMs <= 700; timeMs += 100) for (const run of runs) run.advance(timeMs, maxEvents);
     const expectedRecords = serialized.map((row) => {
@@ -113,20 +115,20 @@ describe("the WebAssembly simulator kernel", () => {
       }
     }
     vi.stubGlobal("WebAssembly", { Module: WebAssembly.Module, Instance: OutOfMemoryInstance });
-    expect(createKernelRunFactory()(writePlan(samplePlan(), 0))).toBeInstanceOf(ScriptRun);
+    expect(createKernelRunFactory()(writePlan(samplePlan, 0))).toBeInstanceOf(ScriptRun);
     vi.unstubAllGlobals();
   });
 
   it("throws the kernel's original error message", () => {
-    const serialized = writePlan(samplePlan(), 0);
+    const serialized = writePlan(samplePlan, 0);
     expect(() => checked(serialized.slice(0, 100))).toThrow("Read index out of bounds");
     // A negative rate schedules the next request in the past.
-    expect(() => createKernelRunFactory()(writePlan({ ...samplePlan(), load: -1 }, 0))).toThrow("not in the past");
+    expect(() => createKernelRunFactory()(writePlan({ ...samplePlan, load: -1 }, 0))).toThrow("not in the past");
   });
 });
 
-function samplePlan() {
-  const [generated] = fc.sample(
+async function drawPlan() {
+  const [generated] = await fc.sample(
     randomPlan.filter((candidate) => candidate !== null && candidate.timeline.length === 0),
     { seed: 1, numRuns: 1 },
   );

@@ -51,6 +51,7 @@ async function decode(content: string | Uint8Array): Promise<string> {
   }
   if (isPng(content)) return readFromPng(content) ?? "";
   const { pdf, pages } = await readPdf(content);
-  const attachments = Object.values<{ content: Uint8Array }>(await pdf.getAttachments());
-  return [...pages, ...attachments.map((file) => new TextDecoder().decode(file.content))].join("\n");
+  const names = [...((await pdf.getAttachments())?.keys() ?? [])];
+  const attachments = await Promise.all(names.map((name) => pdf.getAttachmentContent(name)));
+  return [...pages, ...attachments.map((bytes) => new TextDecoder().decode(bytes ?? undefined))].join("\n");
 }

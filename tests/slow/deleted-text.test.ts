@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { withLiveTables } from "#src/analysis/appearance/live-tables.ts";
@@ -198,8 +198,8 @@ test("every text field of the schema has an owner to delete, and is sent until t
   expect(pathsIn(printOutgoingDesign(planted, currentWording(planted)))).toEqual(paths);
 });
 
-test("the design file has no word of any deleted owners, in any order of deleting and accepting", () => {
-  fc.assert(
+test("the design file has no word of any deleted owners, in any order of deleting and accepting", async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray(steps), (deleted) => {
       const design = deleteAll(deleted);
       expect(ownedBy(deleted, pathsIn(printOutgoingDesign(design, currentWording(design))))).toEqual([]);
@@ -231,7 +231,7 @@ test("no decoded output has a word of a deleted owner, although the stored desig
     expect.arrayContaining(["nodes.3.name", "nodes.3.acceptedRisk", "journeys.1.name", "endpoints.0.path"]),
   );
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray(steps), async (deleted) => {
+    fc.property(fc.shuffledSubarray(steps), async (deleted) => {
       const outputs = await decodeOutputs(deleteAll(deleted));
       const formatsWith = (path: string) =>
         [...outputs.keys()].filter((name) => pathsIn(outputs.get(name)).includes(path));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
@@ -178,8 +178,8 @@ describe("intervals from ranges", () => {
 });
 
 describe("a random design with ranges", () => {
-  it("has numeric or unbounded metrics, ordered intervals, and no invalid samples", () => {
-    fc.assert(
+  it("has numeric or unbounded metrics, ordered intervals, and no invalid samples", async () => {
+    await fc.assert(
       fc.property(randomDesign, ({ file, constructs }) => {
         // Skip designs with blocking I/O. They're slow to solve and add no coverage here.
         if (constructs.includes("style:holding")) return;

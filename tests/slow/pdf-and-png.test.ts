@@ -221,9 +221,8 @@ test("the full PDF has tags, an outline, page numbers, and links, and the same t
   const [link] = await (await pdf.getPage(appendix + 1)).getAnnotations();
   const [target] = typeof link.dest === "string" ? ((await pdf.getDestination(link.dest)) ?? []) : link.dest;
   expect(pages[await pdf.getPageIndex(target)]).toContain("A. Assumption details");
-  expect(new TextDecoder().decode((await pdf.getAttachments())["design.plimsoll.json"].content)).toBe(
-    printDesignFile(design),
-  );
+  const attached = await pdf.getAttachmentContent("design.plimsoll.json");
+  expect(new TextDecoder().decode(attached ?? undefined)).toBe(printDesignFile(design));
   expect(pages.join("")).toMatch(/Diagram under stress\s+At max throughput.*Failure of Link cache/s);
   expect(await findMissingText(document, pages)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
@@ -361,9 +361,9 @@ describe("latency SLOs", () => {
 });
 
 describe("a plan for a random design", () => {
-  it("matches a new analysis of the changed design, and respects the minimum instance counts", () => {
+  it("matches a new analysis of the changed design, and respects the minimum instance counts", async () => {
     let planned = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(randomDesign, fc.constantFrom(0.5, 1, 3), fc.boolean(), ({ file }, load, mayReduce) => {
         const read = readDesignFile(file, kindDirectory);
         if (!read.ok || /"style":"holding"/.test(file)) return;

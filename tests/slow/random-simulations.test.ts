@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
@@ -29,10 +29,10 @@ function findInvalidNumbers(value: unknown, path = "record"): string[] {
 const stopTraffic: TimedEffect = { type: "traffic", journey: null, factor: 0, startMs: activeMs, endMs: null };
 
 describe("the simulation of a random design with random disruptions", () => {
-  it("conserves requests and work, releases all resources, and is deterministic", () => {
+  it("conserves requests and work, releases all resources, and is deterministic", async () => {
     let ran = 0;
     let drained = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(randomPlan, (plan) => {
         if (plan === null) return;
         const run = createScriptReplication({ ...plan, timeline: [...plan.timeline, stopTraffic] });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { topActions } from "#src/analysis/advice/top-actions.ts";
@@ -135,8 +135,8 @@ describe("every feature recommends the same count", () => {
     [2700, 1, 4],
   ])("at %d req/s with %d instances: %d", (rate, start, expected) => expectAgreement("service", rate, start, expected));
 
-  it("for any stateless component, rate, and starting count", () => {
-    fc.assert(
+  it("for any stateless component, rate, and starting count", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...statelessKinds), rates, fc.nat(), (kind, rate, offset) => {
         const expected = expectedCount(rate);
         expectAgreement(kind, rate, 1 + (offset % (expected - 1)), expected);
@@ -145,9 +145,9 @@ describe("every feature recommends the same count", () => {
     );
   });
 
-  it("for any utilization target and load", () => {
+  it("for any utilization target and load", async () => {
     const kinds = fc.constantFrom(...statelessKinds);
-    fc.assert(
+    await fc.assert(
       fc.property(kinds, rates, fc.integer({ min: 30, max: 95 }), fc.constantFrom(1, 2), (kind, rate, target, load) => {
         const [design, options] = [tier(kind, rate, 2), { load, headroom: 1 - target / 100 }];
         const expected = expectedCount(rate * load, target);

@@ -14,7 +14,7 @@ const BATCH = 25;
 const file = new URL("../models/accuracy/published/solver-differences.json", import.meta.url);
 const hint = "run npm run fidelity";
 const isWriting = process.env.PLIMSOLL_FIDELITY === "write";
-const designs = sampleByStyle(comparedDesigns());
+const designs = sampleByStyle(await comparedDesigns());
 const batches = range(Math.ceil(designs.length / BATCH));
 const solutions: NamedSolution[] = [];
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -62,8 +62,8 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
     expect(layoutName(name, options).lines.join(" ")).toBe(name);
   });
 
-  test("keeps any name inside the card", () => {
-    fc.assert(
+  test("keeps any name inside the card", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (name) => {
         const { lines, fontSize, lineHeight, hasTile } = layoutName(name, options);
         const left = headerColumns[hasTile ? options.level : "tiny"].textLeft;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { design, testKinds as kinds, testKindIds } from "#tests/support/design/sample-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -147,8 +147,8 @@ const arbitrarySteps = fc.array(fc.record({ command: number, first: number, seco
 const start = design("client 100/s -> api -> cache(hitRatio 0.9)", "api -> db", "zone: cache db", "region: zone");
 
 describe("changes", () => {
-  test("undoing all changes restores the initial design, and redoing them restores the final one, byte for byte", () => {
-    fc.assert(
+  test("undoing all changes restores the initial design, and redoing them restores the final one, byte for byte", async () => {
+    await fc.assert(
       fc.property(arbitrarySteps, (steps) => {
         const states = runSteps(start, steps);
         const changes = states.slice(1).map((state, index): Change => diffDesigns(states[index] ?? start, state));
@@ -164,8 +164,8 @@ describe("changes", () => {
     );
   });
 
-  test("a diff between any two designs applies in both directions", () => {
-    fc.assert(
+  test("a diff between any two designs applies in both directions", async () => {
+    await fc.assert(
       fc.property(arbitrarySteps, arbitrarySteps, (leftSteps, rightSteps) => {
         const left = runSteps(start, leftSteps).at(-1) ?? start;
         const right = runSteps(start, rightSteps).at(-1) ?? start;
@@ -179,8 +179,8 @@ describe("changes", () => {
     );
   });
 
-  test("any design that commands produce survives a file round trip byte for byte", () => {
-    fc.assert(
+  test("any design that commands produce survives a file round trip byte for byte", async () => {
+    await fc.assert(
       fc.property(arbitrarySteps, (steps) => {
         const end = runSteps(start, steps).at(-1) ?? start;
         const text = printDesignFile(end);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { toBase64 } from "#src/core/util/base64.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -42,8 +42,8 @@ const withImages = unwrap(tryAddImage(unwrap(tryAddImage(emptyDesign(), testPng(
 describe("readImageHeader", () => {
   const side = fc.integer({ min: 1, max: 60 });
 
-  test("returns the type and size of a PNG, or of a JPEG with or without metadata", () => {
-    fc.assert(
+  test("returns the type and size of a PNG, or of a JPEG with or without metadata", async () => {
+    await fc.assert(
       fc.property(
         side,
         side,
@@ -61,9 +61,9 @@ describe("readImageHeader", () => {
     );
   });
 
-  test("never throws, and returns null for a truncated header", () => {
+  test("never throws, and returns null for a truncated header", async () => {
     const jpeg = jpegBytes(9, 9, 6);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(jpeg.length - 1), fc.nat(255), fc.uint8Array({ maxLength: 40 }), (at, byte, tail) => {
         const changed = jpeg.slice();
         changed[at] = byte;
@@ -136,7 +136,7 @@ describe("design file with images", () => {
     },
   );
 
-  test("returns a valid design or errors with paths for any image record", () => {
+  test("returns a valid design or errors with paths for any image record", async () => {
     const record = fc.record(
       {
         id: fc.constantFrom("img1", "", "b", 5),
@@ -147,7 +147,7 @@ describe("design file with images", () => {
       },
       { requiredKeys: [] },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(record, { maxLength: 3 }), (images) => {
         const read = readDesignFile(file(images, [imageAnnotation("img1")]), testKinds);
         if (!read.ok) expect(read.problem.every(({ path }) => path.startsWith("$.images"))).toBe(true);

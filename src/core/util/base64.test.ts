@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromBase64, toBase64 } from "./base64.ts";
 
-test("toBase64 and fromBase64 match Node's Buffer", () => {
-  fc.assert(
+test("toBase64 and fromBase64 match Node's Buffer", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 50 }), (bytes) => {
       const text = Buffer.from(bytes).toString("base64");
       expect(toBase64(bytes)).toBe(text);

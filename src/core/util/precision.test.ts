@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sum } from "./collections.ts";
 import { formatAvailability, formatPercent, formatUtilization } from "./format.ts";
@@ -83,7 +83,7 @@ const costPair = fc
   .map(([from, step, sign]) => ({ from, to: from * (1 + sign * 10 ** (-step / 100)) }));
 const dollarsIn = (text: string | null): number => Number((text ?? "0").replace(/[^\d.]/g, ""));
 
-test("a difference is that of the displayed costs, and close to the true one", () => {
+test("a difference is that of the displayed costs, and close to the true one", async () => {
   const property = fc.property(costPair, ({ from, to }) => {
     const { before, after, difference } = formatCostPair(from, to);
     const exact = Math.abs(to - from);
@@ -91,29 +91,29 @@ test("a difference is that of the displayed costs, and close to the true one", (
     expect(Math.abs(dollarsIn(difference) - exact)).toBeLessThanOrEqual(Math.max(1, 0.1 * exact));
     expect(Math.abs(dollarsIn(formatCostDelta(to - from)) - exact)).toBeLessThanOrEqual(0.005 + 0.05 * exact);
   });
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });
 
-test("a displayed cost stays on its side of the budget", () => {
+test("a displayed cost stays on its side of the budget", async () => {
   const property = fc.property(costPair, ({ from: budget, to: total }) => {
     expect(roundedExcess(total, budget, excessDigits(total, budget)) > 0).toBe(total > budget);
   });
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });
 
-test("cost rows add up to the total, as far as its digits go", () => {
+test("cost rows add up to the total, as far as its digits go", async () => {
   const property = fc.property(fc.array(cost, { minLength: 2 }), fc.constantFrom(2, 3), (costs, digits) => {
     const rows = costs.map(costRowRounding(costs, digits));
     expect(roundToDigits(sum(rows), digits)).toBe(roundToDigits(sum(costs), digits));
   });
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });
 
-test("a limit is never overstated, and a needed size is never understated", () => {
+test("a limit is never overstated, and a needed size is never understated", async () => {
   const property = fc.property(cost, (value) => {
     expect(roundDown(value, 2)).toBeLessThanOrEqual(value);
     expect(roundDown(value, 2)).toBeGreaterThan(0.9 * value);
     expect(roundUp(value)).toBeGreaterThanOrEqual(value);
   });
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });

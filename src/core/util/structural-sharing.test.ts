@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { shareStructure } from "./structural-sharing.ts";
 
@@ -27,8 +27,8 @@ test("shareStructure reuses unchanged objects and matches reordered list items b
   expect(shareStructure(before, structuredClone(before))).toBe(before);
 });
 
-test("shareStructure always returns a value equal to the new one", () => {
-  fc.assert(
+test("shareStructure always returns a value equal to the new one", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       expect(shareStructure(before, after)).toEqual(after);
       expect(shareStructure(after, structuredClone(after))).toEqual(after);

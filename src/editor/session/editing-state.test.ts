@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -60,14 +60,14 @@ test("a restored step that would make the design invalid clears the history and 
 test("malformed editing state is ignored without an error", async () => {
   const { session } = openSession(designWith("a"), undefined, '{"version":1,"design":1,"drafts":[],"done":[["x",{}]]}');
   session.undo();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       expect(parseEditingState(text)).toEqual(emptyEditingState);
     }),
     { seed: 7, numRuns: 300 },
   );
   const values = fc.jsonValue();
-  fc.assert(
+  await fc.assert(
     fc.property(values, values, values, values, (drafts, done, label, change) => {
       const text = JSON.stringify({ version: 1, design: 1, drafts, done, undone: [[label, change, [], []]] });
       const { steps } = parseEditingState(text);

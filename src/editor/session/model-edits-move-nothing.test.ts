@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { setRate } from "#src/core/design/commands/journey-commands.ts";
@@ -19,7 +19,7 @@ function geometryOf(design: Design): unknown {
   return { nodeBoxes, containers, annotations, connections };
 }
 
-test("changing a type, rate, or setting moves nothing", () => {
+test("changing a type, rate, or setting moves nothing", async () => {
   const read = openFile("Shop.line.txt", new TextEncoder().encode(sketch), kinds);
   if (!read.ok) throw new Error("The sketch is invalid.");
   const design = read.value;
@@ -30,7 +30,7 @@ test("changing a type, rate, or setting moves nothing", () => {
     kind: fc.constantFrom(...cardKinds),
     amount: fc.integer({ min: 1, max: 900 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 2, maxLength: 5 }), (edits) => {
       const { session } = openSession(design);
       const before = geometryOf(session.getDesign());

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fileName } from "./download.ts";
 
@@ -36,8 +36,8 @@ test("fileName truncates a long name to the file system limit without splitting 
   expect(name).toBe(`${family.repeat(7)}.plimsoll.json`);
 });
 
-test("fileName returns a name that is valid on every file system for any title", () => {
-  fc.assert(
+test("fileName returns a name that is valid on every file system for any title", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary", maxLength: 300 }), (title) => {
       const name = fileName(title, "plimsoll.json");
       expect(new TextEncoder().encode(name).length).toBeLessThanOrEqual(220);

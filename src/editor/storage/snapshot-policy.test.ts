@@ -27,8 +27,8 @@ test("pruning keeps the latest 50 snapshots, then one per hour, then one per day
   expect(older.filter((ageMs) => ageMs > 49 * hourMs).length).toBe(2);
 });
 
-test("pruning never removes the latest snapshots, regardless of timestamps and sizes", () => {
-  void fc.assert(
+test("pruning never removes the latest snapshots, regardless of timestamps and sizes", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.record({ savedAtMs: fc.integer(), length: fc.nat() }), { maxLength: 200 }), (states) => {
       const snapshots = states.map((state, index) => ({ ...state, revision: index + 1 }));
       const pruned = new Set(findSnapshotsToPrune(snapshots, defaultSnapshotLimits));

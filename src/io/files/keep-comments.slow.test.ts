@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -125,7 +125,7 @@ function plantComments(text: string, choices: readonly number[]): string {
   return `// <<0>>\n${planted}`;
 }
 
-test("keeps every comment once, and saves the exact design, through any edits", () => {
+test("keeps every comment once, and saves the exact design, through any edits", async () => {
   const anyDesign = fc.constantFrom(...realisticDesigns).map(({ open }) => printDesignFile(open()));
   const anyText = fc.oneof(fc.constant(handwritten), anyDesign);
   const anyChoices = fc.array(fc.nat(12), { minLength: 3 });
@@ -141,5 +141,5 @@ test("keeps every comment once, and saves the exact design, through any edits", 
       expect(wordsIn(text)).toEqual(words);
     }
   });
-  fc.assert(property, { numRuns: bySize({ small: 30, full: 500 }) });
+  await fc.assert(property, { numRuns: bySize({ small: 30, full: 500 }) });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { palettes, swatchOf } from "#src/analysis/appearance/palette.ts";
@@ -29,8 +29,8 @@ describe.each([
   ["draw.io", writeDrawio, /plimsoll="[^"]*"/g],
   ["Excalidraw", writeExcalidraw, /"customData": \{.*?\n {6}\}/gs],
 ])("%s", (_, write, embeddedData) => {
-  test("restores a design with any styles exactly", () => {
-    fc.assert(
+  test("restores a design with any styles exactly", async () => {
+    await fc.assert(
       fc.property(styledDesigns(design), (styled) => {
         expect(printDesignFile(open(write({ design: styled, report: null })))).toBe(printDesignFile(styled));
       }),

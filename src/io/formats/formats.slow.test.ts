@@ -1,5 +1,5 @@
 import { deflateRawSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { kindDirectory } from "#library/catalog.ts";
@@ -50,9 +50,9 @@ describe.each([
     }
   });
 
-  test("is either read or rejected after any corruption", () => {
+  test("is either read or rejected after any corruption", async () => {
     const text = write(exportInput(hostileDesign("Shop")));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), fc.nat(12), fc.string({ maxLength: 3 }), (at, deleteCount, inserted) => {
         const read = tryOpen(text.slice(0, at) + inserted + text.slice(at + deleteCount));
         return read.ok ? tryOpen(printDesignFile(read.value)).ok : read.problem.length > 0;
@@ -161,9 +161,9 @@ test("CSV export rounds to 6 significant digits, but keeps whole numbers and an 
   ).toBe("\ufeff450,0.0525,8.03118e-8,12345679,0.99999987654\r\n");
 });
 
-test("CSV export prevents formula injection and leaves numbers unquoted", () => {
+test("CSV export prevents formula injection and leaves numbers unquoted", async () => {
   const texts = fc.string({ unit: fc.constantFrom(...'=+-@\t\r\n ",a1') });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.double({ noNaN: true, noDefaultInfinity: true }), (text, number) => {
       const [, quoted = "", plain] = /^\ufeff"((?:[^"]|"")*)",([^"]+)\r\n$/.exec(formatCsv([[text, number]])) ?? [];
       const cell = quoted.replaceAll('""', '"');

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOfKind } from "#src/analysis/appearance/products-of.ts";
@@ -269,7 +269,7 @@ test("rejects more components than a design can have", () => {
   expect(buildImport(sourceOf(graphOf(components)), {})).toMatchObject({ problem: { code: "too-large" } });
 });
 
-test("any graph gives a design that reopens, and importing it again changes nothing", () => {
+test("any graph gives a design that reopens, and importing it again changes nothing", async () => {
   const key = fc.constantFrom("a", "b", "c", "d", "__proto__", "constructor", "");
   const name = fc.constantFrom("users", "lb", "api", "db", "kafka", "worker", "__proto__", "", "x".repeat(300));
   const sizes = fc.record(
@@ -284,7 +284,7 @@ test("any graph gives a design that reopens, and importing it again changes noth
     { key, source: key, target: key, label: name, isUndirected: fc.boolean(), isDashed: fc.boolean() },
     { requiredKeys: ["key", "source", "target"] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(component, { minLength: 1, selector: (item) => item.key }),
       fc.array(connection),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
@@ -28,7 +28,7 @@ const chart = (lines: string, choices?: ImportChoices) =>
   answer(`flowchart LR\n${lines.replaceAll("; ", "\n")}`, choices);
 
 describe("a line without a direction", () => {
-  test("leads away from the clients, in whichever order it's written", () => {
+  test("leads away from the clients, in whichever order it's written", async () => {
     const calls = ["users > lb", "lb > app-servers", "app-servers > internal-lb", "internal-lb > postgres"];
     calls.push(
       "app-servers > orders",
@@ -38,7 +38,7 @@ describe("a line without a direction", () => {
       "billing > postgres",
     );
     const components = Object.fromEntries(calls.flatMap((call) => call.split(" > ").map((name) => [name, {}])));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(calls, { minLength: calls.length }), fc.subarray(calls), (order, flipped) => {
         const lines = order.map((call) => (flipped.includes(call) ? call.split(" > ").reverse().join(" > ") : call));
         const graph = graphOf(components, ...lines.map((line) => [line, { isUndirected: true }] as const));

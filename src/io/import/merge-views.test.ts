@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createView } from "#src/analysis/appearance/views/create-view.ts";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
@@ -76,9 +76,9 @@ function expectNoDanglingIds(design: Design): void {
   }
 }
 
-test("any series of updates keeps the user's views, with no duplicate or dangling member", () => {
+test("any series of updates keeps the user's views, with no duplicate or dangling member", async () => {
   const note = { id: "note", type: "note", text: "Hot", position: { x: -900, y: -900 } } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(graphs, fc.array(updates, { minLength: 1, maxLength: 3 }), (first, series) => {
       let { design } = importGraph(first, { readsPerSecond: 10 });
       const [journey = ""] = design.journeys.keys();

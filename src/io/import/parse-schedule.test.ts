@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -10,7 +10,7 @@ import { parseSchedule } from "./parse-schedule.ts";
 
 const runsPerYear = (text: string) => (parseSchedule(text) ?? Number.NaN) * 365.25 * 86_400;
 
-test("matches a count over the calendar's 28-year cycle", () => {
+test("matches a count over the calendar's 28-year cycle", async () => {
   const dates = range(28 * 365.25).map((day) => new Date(Date.UTC(2001, 0, 1 + day)));
   const field = (min: number, max: number) => {
     const value = fc.integer({ min, max });
@@ -24,7 +24,7 @@ test("matches a count over the calendar's 28-year cycle", () => {
       };
     });
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(field(0, 59), field(0, 23), field(1, 31), field(1, 12), field(0, 6)), (fields) => {
       const [minute, hour, day, month, weekday] = fields;
       const days = dates.filter((date) => {

@@ -1,5 +1,5 @@
 import { deflateRawSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -92,13 +92,13 @@ test("a share link never ends with punctuation", () => {
   }
 });
 
-test("an invalid share link reports the reason", () => {
+test("an invalid share link reports the reason", async () => {
   expect(openLink(linkOf(" ".repeat(6_000_000)))).toContain("larger than 5 MB");
   expect(openLink(validLink.replace("d1.", "d2."))).toContain("newer version");
   expect(openLink(linkOf("[]"))).toContain("has a design that can't be read: The document is an array.");
   const newer = '{"format":"plimsoll","version":1,"name":7,"roadmap":[]}';
   expect(openLink(linkOf(newer))).toContain('Unknown key "roadmap". It may be from a newer release');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(validLink.length - 20), fc.string(), (length, rest) =>
       openLink(validLink.slice(0, length) + rest).startsWith("This link "),
     ),

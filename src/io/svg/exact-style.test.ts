@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { sketchAppearance } from "#src/analysis/appearance/card-appearance.ts";
@@ -52,14 +52,14 @@ test.each([1, 0.2])("keeps text literal and at its exact size at a zoom of %d", 
   );
 });
 
-test("wraps only between words, and loses none", () => {
+test("wraps only between words, and loses none", async () => {
   const words = fc.array(fc.stringMatching(/^[\w*#`|/-]{1,30}$/), { minLength: 1, maxLength: 12 });
   const property = fc.property(words, fc.integer({ min: 1, max: 300 }), (written, width) => {
     const note: Annotation = { id: "note", type: "text", text: written.join(" "), fontSize: 12 };
     const lines = exactTextOf(note, { ...position, width, height: 1 })?.lines ?? [];
     expect(lines.flatMap(({ text }) => text.split(" "))).toEqual(written);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each([

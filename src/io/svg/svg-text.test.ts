@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readXml } from "#tests/support/io/xml.ts";
 import { escapeXml, num, svgText } from "./svg-text.ts";
@@ -6,8 +6,8 @@ import { escapeXml, num, svgText } from "./svg-text.ts";
 const anyText = fc.string({ unit: "binary", maxLength: 40 });
 
 describe("escapeXml", () => {
-  test("round-trips any text except characters that XML forbids", () => {
-    fc.assert(
+  test("round-trips any text except characters that XML forbids", async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const escaped = escapeXml(text);
         const [root] = readXml(`<t a="${escaped}">${escaped}</t>`);

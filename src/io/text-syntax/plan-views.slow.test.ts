@@ -104,6 +104,6 @@ test("leaves views out of a copied selection", () => {
   expect(writeSelectionAsText(shop, ["api"])).not.toContain("view");
 });
 
-test("views with awkward names survive text", () => {
-  checkViews({ seed: 20_270_101, numRuns: 5 });
+test("views with awkward names survive text", async () => {
+  await checkViews({ seed: 20_270_101, numRuns: 5 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { randomQuickAddInput } from "#tests/models/random-text-syntax.ts";
@@ -15,28 +15,28 @@ import { Cursor } from "./cursor.ts";
 import { parseStatements } from "./parse-statements.ts";
 import { planText } from "./plan-text.ts";
 
-test("any text produces a valid design whose export round-trips", () => {
-  checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 150, full: 50_000 }) });
+test("any text produces a valid design whose export round-trips", async () => {
+  await checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 150, full: 50_000 }) });
 });
 
-test("random designs round-trip through the text syntax", () => {
-  checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 40, full: 20_000 }) });
+test("random designs round-trip through the text syntax", async () => {
+  await checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 40, full: 20_000 }) });
 });
 
-test("random designs with advanced settings round-trip through the text syntax", () => {
-  checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 40, full: 5000 }) });
+test("random designs with advanced settings round-trip through the text syntax", async () => {
+  await checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 40, full: 5000 }) });
 });
 
-test("views keep their names and members in both writers' text", () => {
-  checkViews({ seed: 20_270_102, numRuns: bySize({ small: 10, full: 500 }) });
+test("views keep their names and members in both writers' text", async () => {
+  await checkViews({ seed: 20_270_102, numRuns: bySize({ small: 10, full: 500 }) });
 });
 
-test("a damaged export opens, or gives an error with its line", () => {
-  checkDamagedExports({ seed: 20_261_231, numRuns: bySize({ small: 50, full: 10_000 }) });
+test("a damaged export opens, or gives an error with its line", async () => {
+  await checkDamagedExports({ seed: 20_261_231, numRuns: bySize({ small: 50, full: 10_000 }) });
 });
 
-test("export and import give the same design for a typed sketch", () => {
-  checkTypedSketches({ seed: 20_261_226, numRuns: bySize({ small: 40, full: 20_000 }) });
+test("export and import give the same design for a typed sketch", async () => {
+  await checkTypedSketches({ seed: 20_261_226, numRuns: bySize({ small: 40, full: 20_000 }) });
 });
 
 describe("parsing takes linear time", () => {
@@ -96,8 +96,8 @@ describe("parsing takes linear time", () => {
     expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
   });
 
-  test("for random lines", () => {
-    const text = fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 }).join("\n");
+  test("for random lines", async () => {
+    const text = (await fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 })).join("\n");
     const cursor = new Cursor(text);
     parseStatements(text, undefined, undefined, cursor);
     expect(text.length).toBeGreaterThan(100_000);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createCipher, randomToken } from "#src/features/collaboration/transport/cipher.ts";
 import { createPacker, createUnpacker, encodeMessage } from "#src/features/collaboration/transport/message-framing.ts";
@@ -115,7 +115,7 @@ describe("an incoming message", () => {
 
   it("decrypts only once, only if unmodified, and only for the right sender", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.jsonValue(), fc.nat(), async (value, bit) => {
+      fc.property(fc.jsonValue(), fc.nat(), async (value, bit) => {
         const [chunk = new Uint8Array()] = await encryptAll(createPacker()([encodeMessage("a", value)]));
         const changed = chunk.map((byte, index) =>
           index === (bit >> 3) % chunk.length ? byte ^ (1 << (bit & 7)) : byte,
@@ -132,7 +132,7 @@ describe("an incoming message", () => {
 
   it("is ignored if it's random bytes, whether or not they're encrypted", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array(), async (bytes) => {
+      fc.property(fc.uint8Array(), async (bytes) => {
         for (const chunk of [bytes, ...(await encryptAll([new Uint8Array(bytes)]))])
           expect(await createUnpacker(ciphers, "room Ada").take(chunk)).toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
 import { diffDesigns } from "#src/core/design/change.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -125,7 +125,9 @@ it("three logs converge and are saved despite random disconnects, except for pri
   const { host, enter } = await startInterview();
   const [noor, sam] = [await enter(candidate), await enter("sam")];
   const all = [host, noor, sam];
-  const steps = fc.sample(fc.tuple(fc.nat(2), fc.constantFrom("add", "add", "add", "cut", "mend", "mend")), 200);
+  const steps = await fc.sample(fc.tuple(fc.nat(2), fc.constantFrom("add", "add", "add", "cut", "mend", "mend")), {
+    numRuns: 200,
+  });
   for (const [at, [participantIndex, action]] of steps.entries()) {
     const item = all[participantIndex] ?? host;
     if (action !== "add") item.cut(action === "cut");
@@ -251,9 +253,9 @@ it("a second browser replaces a disconnected candidate, and the first browser is
   );
 });
 
-it("readMessage reports arbitrary JSON as unreadable", () => {
+it("readMessage reports arbitrary JSON as unreadable", async () => {
   const type = fc.constantFrom("invitation", "enter", "welcome", "has", "news");
-  fc.assert(
+  await fc.assert(
     fc.property(type, fc.jsonValue(), (type, value) => {
       for (const data of [value, { type, nowMs: 0, events: [value], keys: value }])
         expect(readMessage(data)).toEqual({ type: "unreadable" });

@@ -1,6 +1,6 @@
 // Equivalent drawings have the same result: three drawn copies and `x3`, or drawn shards and `3 shards`.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bySize, range } from "#tests/support/sample-size.ts";
 import { app, measure, replicas, shards } from "./set-diagrams.ts";
@@ -133,9 +133,9 @@ const parameters: fc.Arbitrary<Parameters> = fc
   }));
 
 describe("a drawn set has the throughput, latency, downtime, and outage of its counted form", () => {
-  it.each(Object.entries(drawings))("for %s", (_, draw) => {
+  it.each(Object.entries(drawings))("for %s", async (_, draw) => {
     const property = fc.property(parameters.map(draw), (pair) => void expectAgreement(pair));
-    fc.assert(property, { numRuns: bySize({ small: 4, full: 60 }), endOnFailure: true });
+    await fc.assert(property, { numRuns: bySize({ small: 4, full: 60 }), endOnFailure: true });
   });
 });
 

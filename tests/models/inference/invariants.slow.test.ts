@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
@@ -100,8 +100,8 @@ const designs = fc
     };
   });
 
-const check = (property: (design: Design, inferred: Design) => void) =>
-  fc.assert(
+const check = async (property: (design: Design, inferred: Design) => void) =>
+  await fc.assert(
     fc.property(designs, (design) => property(design, inferTraffic(design))),
     { numRuns: bySize({ small: 300, full: 3000 }) },
   );
@@ -110,8 +110,8 @@ const totalRate = ({ journeys }: Design) =>
   [...journeys.values()].reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0);
 
 describe("inference", { timeout: 120_000 }, () => {
-  it("is idempotent, also after the design is saved and opened", () => {
-    check((_, inferred) => {
+  it("is idempotent, also after the design is saved and opened", async () => {
+    await check((_, inferred) => {
       const opened = readDesignFile(printDesignFile(inferred), kindDirectory);
       if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
       expect(inferTraffic(inferred)).toBe(inferred);
@@ -119,8 +119,8 @@ describe("inference", { timeout: 120_000 }, () => {
     });
   });
 
-  it("never changes a value that the user set", () => {
-    check((design, inferred) => {
+  it("never changes a value that the user set", async () => {
+    await check((design, inferred) => {
       for (const table of ["nodes", "edges"] as const) {
         for (const [id, record] of design[table])
           expect(userSettings(inferred[table].get(id) ?? {})).toEqual(record.settings ?? {});
@@ -132,8 +132,8 @@ describe("inference", { timeout: 120_000 }, () => {
     });
   });
 
-  it("keeps every guess that the user confirms, even if the sketch changes", () => {
-    check((_, inferred) => {
+  it("keeps every guess that the user confirms, even if the sketch changes", async () => {
+    await check((_, inferred) => {
       const confirm = <Item extends DesignNode | DesignEdge | Journey>(table: ReadonlyMap<string, Item>) =>
         byId([...table.values()].map((record) => confirmGuesses(record, Object.keys(record.guessed ?? {}))));
       const nodes = byId([...confirm(inferred.nodes).values()].map((node) => ({ ...node, name: "zorp" })));
@@ -150,8 +150,8 @@ describe("inference", { timeout: 120_000 }, () => {
     });
   });
 
-  it("doesn't change records without `guessed`", () => {
-    check((design, inferred) => {
+  it("doesn't change records without `guessed`", async () => {
+    await check((design, inferred) => {
       for (const table of ["nodes", "edges", "journeys"] as const) {
         for (const [id, record] of design[table])
           if (record.guessed === undefined) expect(inferred[table].get(id)).toBe(record);

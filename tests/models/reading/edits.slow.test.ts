@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import * as library from "#src/api/api.ts";
@@ -91,8 +91,8 @@ describe("a typed chain with a rate", () => {
     test.each([
       ["router", atRouter],
       ["service", atService],
-    ])("is its client's path from a shared %s, and doesn't reroute the others", (_shared, cases) => {
-      forAll(
+    ])("is its client's path from a shared %s, and doesn't reroute the others", async (_shared, cases) => {
+      await forAll(
         cases,
         ({ sketch, client, path }) => {
           const lines = [...linesOf(sketch), [formatClient(client), ...path].join(" -> ")];
@@ -140,9 +140,9 @@ describe("an edit that says nothing about traffic", () => {
     expect(callRates(after)).toEqual(callRates(before));
   }
 
-  test("keeps every stored guess in the editor, and shows no notice", () => {
+  test("keeps every stored guess in the editor, and shows no notice", async () => {
     const names = fc.option(oneOf("Beta service", "Zephyr service"));
-    forAll(fc.tuple(storedDesigns, neutralLines, names), ([stored, lines, name]) => {
+    await forAll(fc.tuple(storedDesigns, neutralLines, names), ([stored, lines, name]) => {
       const before = storedByEarlierRelease(...stored);
       const { session, state } = typeInEditor(before, lines);
       if (name !== null) session.run("Rename", renameNode, { id: nodeNamed(before, "alpha service").id, name });
@@ -151,8 +151,8 @@ describe("an edit that says nothing about traffic", () => {
     });
   });
 
-  test("keeps every stored guess in the library", () => {
-    forAll(fc.tuple(storedDesigns, neutralLines), ([stored, lines]) => {
+  test("keeps every stored guess in the library", async () => {
+    await forAll(fc.tuple(storedDesigns, neutralLines), ([stored, lines]) => {
       const before = storedByEarlierRelease(...stored);
       expectSameTraffic(before, editWithLibrary(before, lines).design);
     });
@@ -173,8 +173,8 @@ describe("an edit that changes a guess elsewhere", () => {
       ({ id, ratePerSecond }) => after.journeys.get(id)?.ratePerSecond !== ratePerSecond,
     );
 
-  test("says so in the editor, and can be undone", () => {
-    forAll(cases, ({ text, line }) => {
+  test("says so in the editor, and can be undone", async () => {
+    await forAll(cases, ({ text, line }) => {
       const before = sketchFrom(text);
       const { session, state, design } = typeInEditor(before, [line]);
       fc.pre(changesMix(before, design));
@@ -184,8 +184,8 @@ describe("an edit that changes a guess elsewhere", () => {
     });
   });
 
-  test("says so in the library's notes", () => {
-    forAll(cases, ({ text, line }) => {
+  test("says so in the library's notes", async () => {
+    await forAll(cases, ({ text, line }) => {
       const before = sketchFrom(text);
       const { design, notes } = editWithLibrary(before, [line]);
       fc.pre(changesMix(before, design));
@@ -208,7 +208,7 @@ describe("every entry point", () => {
   );
 
   test("reads a sketch as the same design", async () => {
-    const property = fc.asyncProperty(generate.sketchesWithCdn, async (sketch) => {
+    const property = fc.property(generate.sketchesWithCdn, async (sketch) => {
       const text = linesOf(sketch).join("\n");
       const path = join(folder, "sketch.line.txt");
       writeFileSync(path, text);
@@ -220,8 +220,8 @@ describe("every entry point", () => {
     await fc.assert(property, { numRuns: bySize({ small: 5, full: 200 }) });
   });
 
-  test("gives the same design after the same edits in the editor and the library", () => {
-    forAll(fc.tuple(storedDesigns, editLines), ([stored, lines]) => {
+  test("gives the same design after the same edits in the editor and the library", async () => {
+    await forAll(fc.tuple(storedDesigns, editLines), ([stored, lines]) => {
       const before = storedByEarlierRelease(...stored);
       expect(trafficOf(typeInEditor(before, lines).design)).toEqual(trafficOf(editWithLibrary(before, lines).design));
     });
@@ -234,7 +234,7 @@ describe("every entry point", () => {
     const write = (path: string, content: string | Uint8Array) => writeFileSync(path, content);
     await createServer({ folder, editorUrl: "http://localhost/", write, ...renderers }).connect(serverTransport);
     await client.connect(clientTransport);
-    const property = fc.asyncProperty(storedDesigns, editLines, async (stored, lines) => {
+    const property = fc.property(storedDesigns, editLines, async (stored, lines) => {
       const [before, text, file] = [storedByEarlierRelease(...stored), lines.join("\n"), "edited.plimsoll.json"];
       writeFileSync(join(folder, file), printDesignFile(before));
       expect((await client.callTool({ name: "edit_design", arguments: { file, text } })).isError).not.toBe(true);

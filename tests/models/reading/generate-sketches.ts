@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Lists start with the plainest choice, so that a counterexample shrinks to a sketch that's easy to read. */
 const oneOf = fc.constantFrom<string[]>;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -9,8 +9,8 @@ import { bySize } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 /** Checks a property on seeded cases. The full size has 40 times as many. */
-export function forAll<Case>(cases: fc.Arbitrary<Case>, check: (each: Case) => void, small = 8): void {
-  fc.assert(fc.property(cases, check), { numRuns: bySize({ small, full: 40 * small }) });
+export async function forAll<Case>(cases: fc.Arbitrary<Case>, check: (each: Case) => void, small = 8): Promise<void> {
+  await fc.assert(fc.property(cases, check), { numRuns: bySize({ small, full: 40 * small }) });
 }
 
 /** Returns the component that a user gets by typing the name. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
@@ -37,9 +37,9 @@ function describeComponent(text: string, name: string) {
 }
 
 describe("a percentage on a call", () => {
-  test("is that share of the caller's requests, whatever the label and the target", () => {
+  test("is that share of the caller's requests, whatever the label and the target", async () => {
     const cases = fc.tuple(sketches, generate.calls, generate.percentages);
-    forAll(
+    await forAll(
       cases,
       ([sketch, call, percent]) => {
         const lines = [...linesOf(without(sketch, call.target)), formatCall(sketch.service, call, `${percent}%`)];
@@ -49,8 +49,8 @@ describe("a percentage on a call", () => {
     );
   });
 
-  test("is that share on the call to the caller's own cache or database", () => {
-    forAll(fc.tuple(sketches, fc.boolean(), generate.percentages), ([sketch, prefersCache, percent]) => {
+  test("is that share on the call to the caller's own cache or database", async () => {
+    await forAll(fc.tuple(sketches, fc.boolean(), generate.percentages), ([sketch, prefersCache, percent]) => {
       const target = (prefersCache ? sketch.cache?.name : undefined) ?? sketch.store;
       const call = `${sketch.service} -> ${target}`;
       const lines = linesOf(sketch).map((line) => (line.startsWith(call) ? `${line}: ${percent}%` : line));
@@ -58,9 +58,9 @@ describe("a percentage on a call", () => {
     });
   });
 
-  test("is that share of a worker's messages", () => {
+  test("is that share of a worker's messages", async () => {
     const cases = fc.tuple(sketches, generate.queues, generate.calls, generate.percentages);
-    forAll(cases, ([sketch, queue, call, percent]) => {
+    await forAll(cases, ([sketch, queue, call, percent]) => {
       const { rate, expectRate } = read([
         ...linesOf({ ...without(sketch, call.target), queue }),
         formatCall(generate.worker, call, `${percent}%`),
@@ -70,10 +70,10 @@ describe("a percentage on a call", () => {
     });
   });
 
-  test("is a share of the matching requests if a condition is set", () => {
+  test("is a share of the matching requests if a condition is set", async () => {
     const conditions = fc.constantFrom(["always", "total"], ["on read", "reads"], ["on write", "writes"]);
     const cases = fc.tuple(sketchesWithMix, generate.calls, conditions, generate.percentages);
-    forAll(cases, ([sketch, call, [condition, matching], percent]) => {
+    await forAll(cases, ([sketch, call, [condition, matching], percent]) => {
       const line = formatCall(sketch.service, call, `${condition} ${percent}%`);
       const { expectRate } = read([...linesOf(without(sketch, call.target)), line]);
       expectRate(sketch.service, call.target, (ratesOf(sketch)[matching] * percent) / 100);
@@ -103,32 +103,32 @@ describe("a router's percentages", () => {
     return { ...reading, expectShares, hasWarning };
   }
 
-  test("are exact shares, with no warning if they total 100%", () => {
-    forAll(routing, (each) => {
+  test("are exact shares, with no warning if they total 100%", async () => {
+    await forAll(routing, (each) => {
       const { expectShares, hasWarning, text } = readRouting(each, [...each.shares, 100 - sum(each.shares)]);
       expectShares();
       expect(hasWarning, text).toBe(false);
     });
   });
 
-  test("leave the remainder to the unmarked targets", () => {
-    forAll(fc.tuple(routing, fc.constantFrom(1, 2)), ([each, unmarked]) => {
+  test("leave the remainder to the unmarked targets", async () => {
+    await forAll(fc.tuple(routing, fc.constantFrom(1, 2)), ([each, unmarked]) => {
       const { expectShares, expectRate } = readRouting(each, each.shares, unmarked);
       expectShares();
       expectRate(each.router, null, each.client.total);
     });
   });
 
-  test("stay exact, with a warning, if they total less than 100% and no target is unmarked", () => {
-    forAll(routing, (each) => {
+  test("stay exact, with a warning, if they total less than 100% and no target is unmarked", async () => {
+    await forAll(routing, (each) => {
       const { expectShares, hasWarning, text } = readRouting(each, [...each.shares, 5]);
       expectShares();
       expect(hasWarning, text).toBe(true);
     });
   });
 
-  test("get a warning if they total more than 100%", () => {
-    forAll(fc.tuple(routing, fc.constantFrom(0, 1)), ([each, unmarked]) => {
+  test("get a warning if they total more than 100%", async () => {
+    await forAll(fc.tuple(routing, fc.constantFrom(0, 1)), ([each, unmarked]) => {
       const last = 110 - sum(each.shares);
       const { hasWarning, text } = readRouting(each, [...each.shares, last], unmarked);
       // A design can't tell a share above 100% from a relative weight, so the parser warns about it.
@@ -139,12 +139,12 @@ describe("a router's percentages", () => {
 });
 
 describe("a named product or framework", () => {
-  test("keeps its type next to a role word", () => {
+  test("keeps its type next to a role word", async () => {
     const names = fc.oneof(
       fc.tuple(oneOf("dynamodb", "redshift", "elasticache", "msk", "cosmos db", "pinecone"), oneOf("serverless")),
       fc.tuple(oneOf("lambda"), oneOf("authorizer", "proxy", "worker")),
     );
-    forAll(fc.tuple(users, names), ([client, [product, role]]) => {
+    await forAll(fc.tuple(users, names), ([client, [product, role]]) => {
       const caller = product === "lambda" ? "api gateway" : "shop service";
       const textOf = (name: string) => `${formatClient(client)} -> api gateway -> shop service\n${caller} -> ${name}`;
       const kindOf = (name: string) => nodeNamed(sketchFrom(textOf(name)), name).kind;
@@ -152,10 +152,10 @@ describe("a named product or framework", () => {
     });
   });
 
-  test("sets the work per request, whatever its role", () => {
+  test("sets the work per request, whatever its role", async () => {
     const frameworks = oneOf("django", "rails", "node.js", "flask", "spring boot", "express.js");
     const cases = fc.tuple(frameworks, oneOf("proxy", "gateway", "api", "backend"), fc.constantFrom(2, 4));
-    forAll(
+    await forAll(
       cases,
       ([framework, role, cpus]) => {
         const textOf = (name: string) => `users 10/s -> ${name} (${cpus} vCPU) x2 -> shop service`;
@@ -171,9 +171,9 @@ describe("a named product or framework", () => {
 describe("a typed latency", () => {
   const latencies = fc.constantFrom(150, 5, 40, 299, 300, 900);
 
-  test("doesn't change a machine's size", () => {
+  test("doesn't change a machine's size", async () => {
     const cases = fc.tuple(oneOf(...generate.serviceNames), generate.stores, fc.constantFrom(1, 2, 5), latencies);
-    forAll(
+    await forAll(
       cases,
       ([service, store, rate, latency]) => {
         const textOf = (amount: string) => `users ${rate}/s -> ${service} ${amount} -> ${store}`;
@@ -185,9 +185,9 @@ describe("a typed latency", () => {
     );
   });
 
-  test("doesn't change who runs a service", () => {
+  test("doesn't change who runs a service", async () => {
     const names = oneOf("credit api", "geocoding api", "tax api", "scoring service", "stripe");
-    forAll(fc.tuple(sketches, names, latencies, oneOf("", "99.9%")), ([sketch, name, latency, sla]) => {
+    await forAll(fc.tuple(sketches, names, latencies, oneOf("", "99.9%")), ([sketch, name, latency, sla]) => {
       const textOf = (amount: string) =>
         [...linesOf(sketch), `${sketch.service} -> ${name} ${amount} ${sla}`].join("\n");
       const kindOf = (amount: string) => nodeNamed(sketchFrom(textOf(amount)), name).kind;
@@ -196,9 +196,9 @@ describe("a typed latency", () => {
   });
 });
 
-test("a typed value that can't take effect gets a warning on its line", () => {
+test("a typed value that can't take effect gets a warning on its line", async () => {
   const amounts = oneOf("90% hit rate", "(12 partitions)", "(500 RCU)", "50 GB max WAL");
-  forAll(fc.tuple(sketches, amounts), ([sketch, amount]) => {
+  await forAll(fc.tuple(sketches, amounts), ([sketch, amount]) => {
     const lines = [...linesOf(sketch), `${sketch.service} ${amount}`];
     const opened = openText("sketch.line.txt", lines.join("\n"));
     expect(opened.ok && opened.notes?.map(({ line }) => line), lines.join("\n")).toContain(lines.length);
@@ -208,43 +208,43 @@ test("a typed value that can't take effect gets a warning on its line", () => {
 describe("stronger evidence wins:", () => {
   const writerNames = ["devices", "sensors", "producers", "iot devices", "uploaders", "trackers", "publishers"];
 
-  test("a typed type over a name", () => {
+  test("a typed type over a name", async () => {
     const types = oneOf("service", "worker", "cache", "queue", "object-storage");
     const names = oneOf("orders db", "edge proxy", "session cache", "email worker", "customers", "event stream");
-    forAll(fc.tuple(sketches, names, types), ([sketch, name, type]) => {
+    await forAll(fc.tuple(sketches, names, types), ([sketch, name, type]) => {
       const text = [...linesOf(sketch), `${sketch.service} -> ${name} (${type})`].join("\n");
       expect(nodeNamed(sketchFrom(text), name).kind, text).toBe(type);
     });
   });
 
-  test("a typed mix over a client's name", () => {
+  test("a typed mix over a client's name", async () => {
     const clients = generate.clientsNamed("viewers", "readers", ...writerNames).filter(({ writes }) => writes !== null);
-    forAll(fc.tuple(sketches, clients), ([sketch, client]) => {
+    await forAll(fc.tuple(sketches, clients), ([sketch, client]) => {
       const text = linesOf({ ...sketch, clients: [client] }).join("\n");
       const [design, { reads, writes }] = [sketchFrom(text), ratesOf({ clients: [client] })];
       expect([rateOf(design, "read"), rateOf(design, "write")], text).toEqual([reads, writes]);
     });
   });
 
-  test("a declared image over a name", () => {
+  test("a declared image over a name", async () => {
     // Each has one role. A name can choose among the roles of a product such as Redis.
     const images = oneOf("postgres", "memcached", "rabbitmq", "mongo", "elasticsearch");
-    forAll(fc.tuple(images, oneOf("cache", "queue", "worker", "proxy", "frontend", "db")), ([image, name]) => {
+    await forAll(fc.tuple(images, oneOf("cache", "queue", "worker", "proxy", "frontend", "db")), ([image, name]) => {
       const kindOf = (key: string) => readDesign(`services:\n  ${key}:\n    image: ${image}`).nodes?.[0]?.kind;
       expect(kindOf(name)).toBeDefined();
       expect(kindOf(name)).toBe(kindOf("main"));
     });
   });
 
-  test("the shape of the graph over a component's name", () => {
-    forAll(fc.tuple(sketches, generate.routers, oneOf("app", "web", "frontend")), ([sketch, router, service]) => {
+  test("the shape of the graph over a component's name", async () => {
+    await forAll(fc.tuple(sketches, generate.routers, oneOf("app", "web", "frontend")), ([sketch, router, service]) => {
       const { expectRate } = read(linesOf({ ...sketch, front: [router], service, cache: null }));
       expectRate(service, sketch.store, ratesOf(sketch).total);
     });
   });
 
-  test("data to read over a client's name", () => {
-    forAll(fc.tuple(sketches, oneOf(...writerNames), generate.caches), ([sketch, name, cache]) => {
+  test("data to read over a client's name", async () => {
+    await forAll(fc.tuple(sketches, oneOf(...writerNames), generate.caches), ([sketch, name, cache]) => {
       const clients = [{ name, total: 1000, writes: null }];
       const text = linesOf({ ...sketch, clients, cache: sketch.cache ?? { name: cache, hitRate: null } }).join("\n");
       expect(rateOf(sketchFrom(text), "read"), text).toBeGreaterThan(0);
@@ -253,9 +253,9 @@ describe("stronger evidence wins:", () => {
 });
 
 describe("requests are conserved:", () => {
-  test("a read that skips or misses a cache reaches the store", () => {
+  test("a read that skips or misses a cache reaches the store", async () => {
     const cases = fc.tuple(sketchesWithMix, generate.caches, generate.hitRates, fc.option(generate.percentages));
-    forAll(cases, ([sketch, cache, hitRate, percent]) => {
+    await forAll(cases, ([sketch, cache, hitRate, percent]) => {
       // A second database could be the one behind the cache.
       const lines = linesOf({ ...without(sketch, "audit db"), cache: { name: cache, hitRate } }).map((line) =>
         percent !== null && line.endsWith("hit rate") ? `${line}: ${percent}%` : line,
@@ -275,12 +275,12 @@ describe("requests are conserved:", () => {
     ],
   }));
 
-  test("no request ends at a router", () => {
-    forAll(routed, ({ sketch, router, lines }) => read(lines).expectRate(router, null, ratesOf(sketch).total));
+  test("no request ends at a router", async () => {
+    await forAll(routed, ({ sketch, router, lines }) => read(lines).expectRate(router, null, ratesOf(sketch).total));
   });
 
-  test("no guess strands a connected component", () => {
-    forAll(
+  test("no guess strands a connected component", async () => {
+    await forAll(
       routed,
       ({ lines }) => {
         const design = sketchFrom(lines.join("\n"));
@@ -295,30 +295,30 @@ describe("requests are conserved:", () => {
 });
 
 describe("a guess removes traffic only with evidence:", () => {
-  test("a CDN in front of a service passes every request", () => {
-    forAll(fc.tuple(sketches, generate.cdns), ([sketch, cdn]) => {
+  test("a CDN in front of a service passes every request", async () => {
+    await forAll(fc.tuple(sketches, generate.cdns), ([sketch, cdn]) => {
       const { expectRate } = read(linesOf({ ...sketch, front: [cdn, ...sketch.front] }));
       expectRate(null, sketch.service, ratesOf(sketch).total);
     });
   });
 
-  test("a CDN with a typed hit rate serves that share of the reads", () => {
-    forAll(fc.tuple(sketchesWithMix, generate.cdns, generate.hitRates), ([sketch, cdn, hitRate]) => {
+  test("a CDN with a typed hit rate serves that share of the reads", async () => {
+    await forAll(fc.tuple(sketchesWithMix, generate.cdns, generate.hitRates), ([sketch, cdn, hitRate]) => {
       const lines = [...linesOf({ ...sketch, front: [cdn, ...sketch.front] }), `${cdn} ${hitRate}% hit rate`];
       const { total, reads } = ratesOf(sketch);
       read(lines).expectRate(null, sketch.service, total - (reads * hitRate) / 100);
     });
   });
 
-  test("a CDN serves most reads of a static origin", () => {
-    forAll(fc.tuple(generate.cdns, oneOf("s3", "gcs", "blob storage")), ([cdn, origin]) => {
+  test("a CDN serves most reads of a static origin", async () => {
+    await forAll(fc.tuple(generate.cdns, oneOf("s3", "gcs", "blob storage")), ([cdn, origin]) => {
       const { rate, text } = read([`users reads 1000/s -> ${cdn} -> ${origin}`]);
       expect(rate(cdn, origin), text).toBeLessThan(500);
     });
   });
 
-  test("a service's only database gets every request if there's no cache", () => {
-    forAll(sketches, (sketch) => {
+  test("a service's only database gets every request if there's no cache", async () => {
+    await forAll(sketches, (sketch) => {
       const { expectRate } = read(linesOf({ ...without(sketch, "audit db"), cache: null }));
       expectRate(sketch.service, sketch.store, ratesOf(sketch).total);
     });
@@ -328,8 +328,8 @@ describe("a guess removes traffic only with evidence:", () => {
 describe("every guess is stored and listed:", () => {
   const guessesOf = ({ design }: Pick<Reading, "design">) => listGuesses(design, idleReport(design));
 
-  test("a call depends on a cache only if its condition is stored", () => {
-    forAll(fc.tuple(sketches, generate.caches), ([sketch, name]) => {
+  test("a call depends on a cache only if its condition is stored", async () => {
+    await forAll(fc.tuple(sketches, generate.caches), ([sketch, name]) => {
       const text = linesOf({ ...sketch, cache: sketch.cache ?? { name, hitRate: null } }).join("\n");
       const design = sketchFrom(text);
       const service = nodeNamed(design, sketch.service).id;
@@ -345,8 +345,8 @@ describe("every guess is stored and listed:", () => {
     });
   });
 
-  test("a call that only some requests make has a listed guess, with its number", () => {
-    forAll(
+  test("a call that only some requests make has a listed guess, with its number", async () => {
+    await forAll(
       generate.sketchesWithCdn,
       (sketch) => {
         const reading = read(linesOf(sketch));
@@ -369,8 +369,8 @@ describe("every guess is stored and listed:", () => {
     );
   });
 
-  test("a guessed mix is listed with its number", () => {
-    forAll(sketches, (sketch) => {
+  test("a guessed mix is listed with its number", async () => {
+    await forAll(sketches, (sketch) => {
       const clients = sketch.clients.slice(0, 1).map((client) => ({ ...client, writes: null }));
       const reading = read(linesOf({ ...sketch, clients }));
       if (rateOf(reading.design, "write") === 0) return;
@@ -379,8 +379,8 @@ describe("every guess is stored and listed:", () => {
     });
   });
 
-  test("a CDN's guessed hit ratio is listed with its number", () => {
-    forAll(fc.tuple(generate.cdns, oneOf("s3", "gcs")), ([cdn, origin]) => {
+  test("a CDN's guessed hit ratio is listed with its number", async () => {
+    await forAll(fc.tuple(generate.cdns, oneOf("s3", "gcs")), ([cdn, origin]) => {
       const reading = read([`users reads 1000/s -> ${cdn} -> ${origin}`]);
       const { id } = nodeNamed(reading.design, cdn);
       const rows = guessesOf(reading).filter(({ record }) => record === id);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { catalog } from "#library/catalog.ts";
 import { type RandomDesign, randomDesignOf } from "../random-designs.ts";
 
@@ -43,10 +43,10 @@ function withUncachedDns(design: RandomDesign): RandomDesign {
 }
 
 /** Returns a deterministic sample: every design that has a special feature, plus a limited number of plain ones. */
-export function comparedDesigns(): readonly IndexedDesign[] {
+export async function comparedDesigns(): Promise<readonly IndexedDesign[]> {
   let plain = 0;
-  return fc
-    .sample(randomDesignOf(kinds), { seed: 4000, numRuns: SAMPLE_SIZE })
+  const designs = await fc.sample(randomDesignOf(kinds), { seed: 4000, numRuns: SAMPLE_SIZE });
+  return designs
     .map((design, index) => ({ index, design: withUncachedDns(design) }))
     .filter(({ design }) => !design.constructs.includes("style:plain") || plain++ < MAX_PLAIN_DESIGNS);
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Generates a JSON document in which a few values are replaced by other types, extreme numbers, or hostile names. */
 export function damagedJson(document: unknown): fc.Arbitrary<string> {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
@@ -117,7 +117,7 @@ test("recognizes every type's title as that type", () => {
   for (const { id, title } of catalog.values()) expect(findKindByName(title.toLowerCase()), title).toBe(id);
 });
 
-test("returns a known type or null for any text", () => {
+test("returns a known type or null for any text", async () => {
   const word = fc.oneof(
     fc.constantFrom(...nameEntries.map(({ spelling }) => spelling)),
     fc.string(),
@@ -128,7 +128,7 @@ test("returns a known type or null for any text", () => {
     const { kind } = recognizeName(segments.flat().join(""));
     expect(kind === null || catalog.has(kind)).toBe(true);
   });
-  fc.assert(property, { seed: 1, numRuns: 100 });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -39,7 +39,7 @@ describe("formatLikelyRange", () => {
     ["maxPerSecond", formatMaxRateOf, (n: number) => n],
     ["monthlyCost", formatMoney, (n: number) => n],
     ["availability", formatPercent, (n: number) => 0.9968 + n / 1e6],
-  ] as const)("contains the printed central value of %s", (metric, format, scale) => {
+  ] as const)("contains the printed central value of %s", async (metric, format, scale) => {
     const [centers, steps, digitCounts] = [fc.integer({ min: 900, max: 2800 }), fc.nat(200), fc.constantFrom(2, 3, 4)];
     const property = fc.property(centers, steps, steps, digitCounts, (center, down, up, digits) => {
       const central = { value: scale(center), text: format(scale(center), { digits }) };
@@ -47,7 +47,7 @@ describe("formatLikelyRange", () => {
       const [shown = 0, low = 0, high = 0] = numbersIn(`${central.text} ${text}`);
       return text === null || (low <= shown && shown <= high && low < high);
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    await fc.assert(property, { seed: 1, numRuns: 500 });
   });
 });
 

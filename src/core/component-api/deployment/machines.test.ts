@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { hostings } from "./hosting-table.ts";
 import { comparableMachine, findHosting, machinesFor, upgradesOf } from "./hostings.ts";
@@ -40,9 +40,9 @@ test.each([
   expect(findMachine(id)).toMatchObject({ id, cpus: 16, memoryBytes: 2 ** 37, note: expect.stringContaining(family) });
 });
 
-test("a mistyped name is either rejected, or a priced machine whose ID reads back", () => {
+test("a mistyped name is either rejected, or a priced machine whose ID reads back", async () => {
   const names = fc.constantFrom(...allMachines().map(({ id }) => id));
-  fc.assert(
+  await fc.assert(
     fc.property(names, fc.nat(20), fc.constantFrom("", ..."019dgx_. "), (name, at, char) => {
       const machine = findMachine(name.slice(0, at) + char + name.slice(at + 1));
       if (machine === null) return;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "../change.ts";
@@ -138,8 +138,8 @@ function pickGroups(design: Design, picks: readonly number[]): readonly string[]
 
 const picks = fc.array(fc.nat(50), { minLength: 1, maxLength: 5 });
 
-test("never overlaps, and reverses each step without any memory", () => {
-  fc.assert(
+test("never overlaps, and reverses each step without any memory", async () => {
+  await fc.assert(
     fc.property(columnsOf(2), picks, (columns, chosen) => {
       let design = raggedDesign(columns, 52);
       for (const id of pickGroups(design, chosen)) {
@@ -154,8 +154,8 @@ test("never overlaps, and reverses each step without any memory", () => {
   );
 });
 
-test("restores a crowded diagram in any order with a memory", () => {
-  fc.assert(
+test("restores a crowded diagram in any order with a memory", async () => {
+  await fc.assert(
     fc.property(columnsOf(2), picks, (columns, chosen) => {
       const before = raggedDesign(columns, 8);
       const memory: ArrangementMemory = new Map();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { indexById } from "#src/core/util/collections.ts";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
@@ -46,9 +46,9 @@ test("distributing gives equal gaps and ignores an attached arrow", () => {
   expect([...annotations.values()].map(({ position }) => position?.x)).toEqual([0, 250, 600, 800, 0]);
 });
 
-test.each(["distribute", "left", "centre", "right"] as const)("a second %s moves nothing", (how) => {
+test.each(["distribute", "left", "centre", "right"] as const)("a second %s moves nothing", async (how) => {
   const span = fc.tuple(fc.integer({ min: -900, max: 900 }), fc.integer({ min: 48, max: 600 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(span, { minLength: 3, maxLength: 7 }), (spans) => {
       const once = arrange(notesAt(spans), how);
       expect(arrange(once, how)).toEqual(once);

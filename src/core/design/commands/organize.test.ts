@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Command, Design, Position } from "../document.ts";
@@ -89,7 +89,7 @@ describe("updateContainment", () => {
     expect(absolutePosition(nested, "api")).toEqual({ x: 380, y: 240 });
   });
 
-  test("never changes absolute positions, and leaves every item removable", () => {
+  test("never changes absolute positions, and leaves every item removable", async () => {
     const arbitraryPosition = fc.record({ x: fc.integer({ min: 0, max: 900 }), y: fc.integer({ min: 0, max: 900 }) });
     const area = fc.tuple(
       fc.nat(600),
@@ -97,7 +97,7 @@ describe("updateContainment", () => {
       fc.integer({ min: 200, max: 900 }),
       fc.integer({ min: 200, max: 900 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(arbitraryPosition, { maxLength: 6 }),
         fc.array(area, { minLength: 1, maxLength: 3 }),

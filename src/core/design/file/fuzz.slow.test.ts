@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { design, testKinds } from "#tests/support/design/sample-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -31,10 +31,10 @@ function expectValidResult(source: string): boolean {
 }
 
 describe("the reader never throws", () => {
-  test("on a valid file with a random span replaced", () => {
+  test("on a valid file with a random span replaced", async () => {
     const numRuns = bySize({ small: 250, full: 1000 });
     let rejectedCount = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 6 }), (at, length, replacement) => {
         if (!expectValidResult(text.slice(0, at) + replacement + text.slice(at + length))) rejectedCount += 1;
       }),
@@ -43,9 +43,9 @@ describe("the reader never throws", () => {
     expect(rejectedCount).toBeGreaterThan(numRuns / 2);
   });
 
-  test("on arbitrary JSON as the file, a field, or a record", () => {
+  test("on arbitrary JSON as the file, a field, or a record", async () => {
     const tables = fc.constantFrom("nodes", "edges", "journeys", "annotations", "scenarios", "requirements", "name");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), tables, (value, table) => {
         expectValidResult(JSON.stringify(value));
         expectValidResult(JSON.stringify({ format: "plimsoll", version: 1, [table]: value }));
@@ -55,8 +55,8 @@ describe("the reader never throws", () => {
     );
   });
 
-  test("on arbitrary JavaScript values", () => {
-    fc.assert(
+  test("on arbitrary JavaScript values", async () => {
+    await fc.assert(
       fc.property(
         fc.anything({ withBigInt: true, withDate: true, withMap: true, withNullPrototype: true }),
         (value) => {
@@ -71,11 +71,11 @@ describe("the reader never throws", () => {
 });
 
 describe("strings and numbers round-trip exactly", () => {
-  test("preserves names, reasons, notes, and positions", () => {
+  test("preserves names, reasons, notes, and positions", async () => {
     const label = fc.string({ unit: "binary", maxLength: 90 });
     const name = label.filter((text) => text.trim() !== "");
     const coordinate = fc.double({ min: -1e7, max: 1e7, noNaN: true }).map((value) => value + 0);
-    fc.assert(
+    await fc.assert(
       fc.property(name, label, label, coordinate, coordinate, (name, reason, note, x, y) => {
         const node = { id: "a", kind: "cache", name, reason, position: { x, y } };
         const annotation = { id: "n", type: "text", text: note, points: [x, y] } as const;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Position } from "../document.ts";
 import { nodeSize } from "../node-sizes.ts";
@@ -38,8 +38,8 @@ function isOnBorder({ x, y }: Position, box: Box): boolean {
 }
 
 describe("routeEdges invariants", () => {
-  test("routes end on box borders, are orthogonal, and have finite coordinates", () => {
-    fc.assert(
+  test("routes end on box borders, are orthogonal, and have finite coordinates", async () => {
+    await fc.assert(
       fc.property(diagrams, ({ boxes, edges }) => {
         const routes = routeEdges(boxes, edges);
         expect(routes.size).toBe(edges.length);
@@ -61,16 +61,16 @@ describe("routeEdges invariants", () => {
     );
   });
 
-  test("routes are deterministic", () => {
-    fc.assert(
+  test("routes are deterministic", async () => {
+    await fc.assert(
       fc.property(diagrams, ({ boxes, edges }) => {
         expect([...routeEdges(new Map(boxes), [...edges])]).toEqual([...routeEdges(boxes, edges)]);
       }),
     );
   });
 
-  test("moving a box doesn't affect distant, unconnected routes", () => {
-    fc.assert(
+  test("moving a box doesn't affect distant, unconnected routes", async () => {
+    await fc.assert(
       fc.property(diagrams, fc.nat(11), fc.integer({ min: -90, max: 90 }), ({ boxes, edges }, boxIndex, distance) => {
         // Add a distant duplicate of the diagram that isn't connected to the original.
         const both = new Map(boxes);
@@ -93,8 +93,8 @@ describe("routeEdges invariants", () => {
     );
   });
 
-  test("routes don't depend on the order of the boxes", () => {
-    fc.assert(
+  test("routes don't depend on the order of the boxes", async () => {
+    await fc.assert(
       fc.property(diagrams, ({ boxes, edges }) => {
         expect([...routeEdges(new Map([...boxes].reverse()), edges)]).toEqual([...routeEdges(boxes, edges)]);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bySize } from "#tests/support/sample-size.ts";
 import type { Annotation } from "../document.ts";
@@ -51,7 +51,7 @@ test("fits text to its content only if it has a text size and wasn't resized", (
   });
 });
 
-test("lays out repetitive markup of the maximum length within the test's time limit", () => {
+test("lays out repetitive markup of the maximum length within the test's time limit", async () => {
   const piece = fc.constantFrom(
     "*",
     "**",
@@ -74,7 +74,7 @@ test("lays out repetitive markup of the maximum length within the test's time li
     "語",
   );
   const pattern = fc.array(piece, { minLength: 1, maxLength: 5 }).map((pieces) => pieces.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(pattern, pattern, (start, repeated) => {
       const { width, height } = layoutText(start.padEnd(limits.textFieldLength, repeated), textFonts.small, 220);
       expect(Number.isFinite(width + height)).toBe(true);

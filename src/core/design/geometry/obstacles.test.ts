@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Box } from "./box.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
@@ -14,8 +14,8 @@ const areas = fc
   .tuple(coordinate, coordinate, length, length)
   .map(([left, top, width, height]): Area => ({ left, top, right: left + width, bottom: top + height }));
 
-test("intersection queries match a linear scan", () => {
-  fc.assert(
+test("intersection queries match a linear scan", async () => {
+  await fc.assert(
     fc.property(boxes, areas, (all, area) => {
       const touched = all.filter((box) => intersectsArea(box, area));
       const index = new BoxIndex(all);
@@ -34,8 +34,8 @@ function sidesOf(box: Box, axis: "x" | "y") {
   return { low: box[axis], high: box[axis] + (axis === "x" ? box.width : box.height) };
 }
 
-test("findAdjacent returns the same nearest positions as a linear scan", () => {
-  fc.assert(
+test("findAdjacent returns the same nearest positions as a linear scan", async () => {
+  await fc.assert(
     fc.property(
       boxes,
       areas,
@@ -69,8 +69,8 @@ test("findAdjacent returns the same nearest positions as a linear scan", () => {
   );
 });
 
-test("freeSpanAround extends in both directions up to the first obstacle", () => {
-  fc.assert(
+test("freeSpanAround extends in both directions up to the first obstacle", async () => {
+  await fc.assert(
     fc.property(boxes, coordinate, coordinate, length, fc.constantFrom("x", "y"), (all, at, low, spanLength, axis) => {
       const within = { low: at - 350, high: at + 350 };
       const across = { low, high: low + spanLength };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PinnedSegment } from "../document.ts";
 import type { Box } from "./box.ts";
@@ -56,13 +56,13 @@ describe("pinned segments", () => {
     expect(Math.abs(verticalX("third") - 400)).toBeGreaterThanOrEqual(3);
   });
 
-  test("always produce a continuous, orthogonal route with the default endpoints", () => {
+  test("always produce a continuous, orthogonal route with the default endpoints", async () => {
     const pin = fc.oneof(
       fc.record({ x: fc.integer({ min: -900, max: 900 }) }),
       fc.record({ y: fc.integer({ min: -900, max: 900 }) }),
     );
     const corner = fc.tuple(fc.integer({ min: -600, max: 600 }), fc.integer({ min: -600, max: 600 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pin, { maxLength: 8 }), corner, corner, (pins, target, third) => {
         const points = route(boxes([0, 0], target, third), pins) ?? [];
         expect(points.length).toBeGreaterThan(1);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
@@ -15,14 +15,14 @@ const overlap = (one: Box, other: Box): boolean =>
 describe("placeLabels", () => {
   const size = { width: 60, height: 19 };
 
-  test("places every label without overlapping a box or another label", () => {
+  test("places every label without overlapping a box or another label", async () => {
     const cells = fc.uniqueArray(fc.tuple(fc.nat(4), fc.nat(4)), {
       minLength: 2,
       maxLength: 10,
       selector: ([column, row]) => `${column},${row}`,
     });
     const ends = fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 15 });
-    fc.assert(
+    await fc.assert(
       fc.property(cells, ends, (positions, pairs) => {
         const obstacles = new Map(
           positions.map(([column, row], index): [string, Box] => [

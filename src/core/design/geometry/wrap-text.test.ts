@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { textWidth } from "./text-width.ts";
 import { isRightToLeft, truncateToWidth, wrapText } from "./wrap-text.ts";
@@ -7,8 +7,8 @@ const font = { size: 12 };
 const linesOf = (text: string, width: number) => wrapText(text, font, width).flatMap(({ lines }) => lines);
 
 describe("wrapText", () => {
-  test("preserves all text and never exceeds the width", () => {
-    fc.assert(
+  test("preserves all text and never exceeds the width", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 60 }), fc.integer({ min: 40, max: 300 }), (text, width) => {
         const lines = linesOf(text, width);
         expect(lines.join("").replace(/\s/g, "")).toBe(text.replace(/\s/g, ""));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseLink } from "./parse-link.ts";
 
@@ -25,10 +25,10 @@ test.each([
   `https://example.com/${"a".repeat(2000)}`,
 ])("rejects %j", (text) => expect(parseLink(text)).toBeUndefined());
 
-test("an accepted link is stable, and has an allowed scheme and no character that ends a quoted value", () => {
+test("an accepted link is stable, and has an allowed scheme and no character that ends a quoted value", async () => {
   const start = fc.constantFrom("", "https://", "http://a.b/", "view:", "javascript:", " https:");
   const text = fc.tuple(start, fc.string({ unit: "grapheme-ascii" })).map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(text, (typed) => {
       const link = parseLink(typed);
       if (link === undefined) return;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareSteps, parseStep, wholeStepOf } from "./parse-step.ts";
 
@@ -12,16 +12,16 @@ test.each(["", "0", "02", "-1", "b", "2.", "2bc", "2b.1", "1e3", "10001", "10001
   expect(parseStep(text)).toBeUndefined();
 });
 
-test("sorts steps as people count, from any order", () => {
+test("sorts steps as people count, from any order", async () => {
   const shuffled = fc.shuffledSubarray(ordered, { minLength: ordered.length });
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, (steps) => void expect(steps.toSorted(compareSteps)).toEqual(ordered)),
     { seed: 1 },
   );
 });
 
-test("an accepted step keeps its text, and belongs to a whole step", () => {
-  fc.assert(
+test("an accepted step keeps its text, and belongs to a whole step", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(..."0129.ab "), maxLength: 6 }), (text) => {
       const step = parseStep(text);
       if (step === undefined) return;

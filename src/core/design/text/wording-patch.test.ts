@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { diffWording, patchWording } from "./wording-patch.ts";
 
 const lines = fc.array(fc.constantFrom("a -> b", "b -> c", "# why", "}", "", "c x3"), { minLength: 1 });
 
-test("a patch reproduces the text that it was made from", () => {
-  fc.assert(
+test("a patch reproduces the text that it was made from", async () => {
+  await fc.assert(
     fc.property(lines, lines, (before, after) => {
       const patch = diffWording({ lines: before }, { lines: after });
       expect(patchWording({ lines: before }, patch)).toEqual({ lines: after });

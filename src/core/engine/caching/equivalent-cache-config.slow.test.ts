@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type CacheConfig, computeCache } from "./cache-config.ts";
 import { equivalentCacheConfig } from "./equivalent-cache-config.ts";
@@ -22,8 +22,8 @@ const baseConfig: CacheConfig = {
 const hitRatioOf = (config: CacheConfig): number => computeCache(config, null, null).cache.hitRatio;
 
 describe("equivalentCacheConfig", () => {
-  it("reproduces the configured hit ratio to within one key", () => {
-    fc.assert(
+  it("reproduces the configured hit ratio to within one key", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom("lru", "fifo", "random", "lfu"),
         fc.double({ min: 0.2, max: 0.98, noNaN: true }),

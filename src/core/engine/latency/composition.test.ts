@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { constantDistribution } from "./basic-distributions.ts";
@@ -83,8 +83,8 @@ function sampleTimes(distribution: LatencyDistribution): number[] {
 }
 
 describe("a random composition of distributions", () => {
-  test("has a total mass of 1, ascending shifts, and moments that match its pieces", () => {
-    fc.assert(
+  test("has a total mass of 1, ascending shifts, and moments that match its pieces", async () => {
+    await fc.assert(
       fc.property(anyDistribution, (distribution) => {
         expect(distribution.pieces.length).toBeGreaterThan(0);
         expect(distribution.pieces.length).toBeLessThanOrEqual(MAX_PIECES);
@@ -106,8 +106,8 @@ describe("a random composition of distributions", () => {
     );
   });
 
-  test("has finite quantiles that never decrease with p", () => {
-    fc.assert(
+  test("has finite quantiles that never decrease with p", async () => {
+    await fc.assert(
       fc.property(anyDistribution, (distribution) => {
         const values = quantiles(distribution, [0, 0.01, 0.1, 0.5, 0.9, 0.95, 0.99, 0.999, 0.9999]);
         for (const [i, ms] of values.entries()) {
@@ -119,8 +119,8 @@ describe("a random composition of distributions", () => {
     );
   });
 
-  test("has a nonincreasing tail probability between 0 and 1", () => {
-    fc.assert(
+  test("has a nonincreasing tail probability between 0 and 1", async () => {
+    await fc.assert(
       fc.property(smoothCompound, (distribution) => {
         let previous = 1;
         for (const ms of sampleTimes(distribution)) {
@@ -134,9 +134,9 @@ describe("a random composition of distributions", () => {
     );
   });
 
-  test("has the exact mean and variance for sums, and the exact mean for mixtures", () => {
+  test("has the exact mean and variance for sums, and the exact mean for mixtures", async () => {
     const inputs = fc.tuple(anyDistribution, anyDistribution, fraction);
-    fc.assert(
+    await fc.assert(
       fc.property(inputs, ([a, b, p]) => {
         const sum = sequence([a, b]);
         const mean = a.meanMs + b.meanMs;
@@ -155,8 +155,8 @@ describe("a random composition of distributions", () => {
     );
   });
 
-  test("has a mixture tail equal to the weighted sum of the tails", () => {
-    fc.assert(
+  test("has a mixture tail equal to the weighted sum of the tails", async () => {
+    await fc.assert(
       fc.property(smoothCompound, smoothCompound, fraction, (a, b, p) => {
         const mixed = mixture([
           { probability: p, distribution: a },
@@ -172,8 +172,8 @@ describe("a random composition of distributions", () => {
     );
   });
 
-  test("gives the conditional distribution if truncated at a timeout", () => {
-    fc.assert(
+  test("gives the conditional distribution if truncated at a timeout", async () => {
+    await fc.assert(
       fc.property(smoothCompound, fc.double({ min: 0.05, max: 3, noNaN: true }), (distribution, times) => {
         const timeoutMs = times * distribution.meanMs;
         const { probability, distribution: within } = completedWithin(distribution, timeoutMs);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bySize } from "#tests/support/sample-size.ts";
 import { quantiles } from "../latency/quantile.ts";
@@ -70,20 +70,20 @@ function expectConsistent(load: StationLoad, solution: StationSolution): void {
 }
 
 describe("solveStation returns finite, consistent metrics", () => {
-  test("for any valid load", () => {
-    fc.assert(
+  test("for any valid load", async () => {
+    await fc.assert(
       fc.property(anyLoad, (load) => expectConsistent(load, solveStation(load))),
       { numRuns: bySize({ small: 100, full: 400 }) },
     );
   });
 
-  test("near saturation", () => {
+  test("near saturation", async () => {
     const nearSaturation = fc.oneof(
       fc.constant(1),
       fc.double({ min: 0.5, max: 1.5, noNaN: true }),
       fc.constantFrom(1 - 1e-9, 1 + 1e-9),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anyLoad, nearSaturation, (load, utilization) => {
         const station = atUtilization(load, utilization);
         expectConsistent(station, solveStation(station));
@@ -92,9 +92,9 @@ describe("solveStation returns finite, consistent metrics", () => {
     );
   });
 
-  test("if the load is uneven across queues", () => {
+  test("if the load is uneven across queues", async () => {
     const anyWeights = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 2, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         anyLoad,
         anyWeights,
@@ -115,8 +115,8 @@ describe("solveStation returns finite, consistent metrics", () => {
 
 const anyUtilization = fc.double({ min: 0.01, max: 1.5, noNaN: true });
 
-test("utilization, rejection rate, and mean queueing delay never decrease with load", () => {
-  fc.assert(
+test("utilization, rejection rate, and mean queueing delay never decrease with load", async () => {
+  await fc.assert(
     fc.property(anyLoad, anyUtilization, anyUtilization, (base, one, other) => {
       const load = { ...base, serviceVariability: Math.min(6, base.serviceVariability) };
       const low = solveStation(atUtilization(load, Math.min(one, other)));
@@ -133,8 +133,8 @@ test("utilization, rejection rate, and mean queueing delay never decrease with l
   );
 });
 
-test("adding a server or a queue never increases the queueing delay of a stable, unbounded station", () => {
-  fc.assert(
+test("adding a server or a queue never increases the queueing delay of a stable, unbounded station", async () => {
+  await fc.assert(
     fc.property(anyLoad, anyUtilization, fc.boolean(), (load, utilization, byServers) => {
       // Use Poisson arrivals, because splitting evenly spaced arrivals over more queues makes them burstier.
       const before = atUtilization({ ...load, arrivalScv: 1, queueLimit: null }, utilization);
@@ -151,8 +151,8 @@ test("adding a server or a queue never increases the queueing delay of a stable,
   );
 });
 
-test("sojourn and wait percentiles are finite and ascending", () => {
-  fc.assert(
+test("sojourn and wait percentiles are finite and ascending", async () => {
+  await fc.assert(
     fc.property(anyLoad, fc.double({ min: 0.05, max: 1.3, noNaN: true }), (load, utilization) => {
       const { sojournDistribution, waitDistribution } = solveStation(atUtilization(load, utilization));
       for (const distribution of [sojournDistribution, waitDistribution]) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   choice,
@@ -116,7 +116,7 @@ describe("random models", () => {
     .integer({ min: 1, max: 7 })
     .chain((count) => fc.record({ plans: planArbitrary(count), rate: fc.constantFrom(1, 10, 50, 200) }));
 
-  it("give the same metrics with incremental and full evaluation", () => {
+  it("give the same metrics with incremental and full evaluation", async () => {
     const metricsOf = ({ routines, calls, stations }: Evaluation) => [
       routines.map((outcome) => ({
         ...outcome,
@@ -127,7 +127,7 @@ describe("random models", () => {
       stations.map(({ completedFraction, solution }) => [completedFraction, solution?.meanWaitMs]),
     ];
     let reusedCount = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         const result = prepareModel(modelOf(plans, rate));
         if (!result.ok) throw new Error("unbounded");
@@ -148,8 +148,8 @@ describe("random models", () => {
     expect(reusedCount).toBeGreaterThan(cases.numRuns);
   });
 
-  it("have the same max load if only the lowest saturation load is searched", () => {
-    fc.assert(
+  it("have the same max load if only the lowest saturation load is searched", async () => {
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         const result = prepareModel(modelOf(plans, rate));
         if (!result.ok) throw new Error("unbounded");
@@ -160,8 +160,8 @@ describe("random models", () => {
     );
   });
 
-  it("conserve flow, complete no more than the offered load, and produce no NaN", () => {
-    fc.assert(
+  it("conserve flow, complete no more than the offered load, and produce no NaN", async () => {
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         const solution = solveAt(modelOf(plans, rate), 1);
         for (const station of solution.stations) {
@@ -189,8 +189,8 @@ describe("random models", () => {
     );
   });
 
-  it("have ascending percentiles, a mean of at least p1, and path fractions that sum to 1", () => {
-    fc.assert(
+  it("have ascending percentiles, a mean of at least p1, and path fractions that sum to 1", async () => {
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         for (const journey of solveAt(modelOf(plans, rate), 0.3).journeys) {
           if (journey.distribution !== null) {
@@ -211,8 +211,8 @@ describe("random models", () => {
     );
   });
 
-  it("solve deterministically", () => {
-    fc.assert(
+  it("solve deterministically", async () => {
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         const serializeMetrics = () => {
           const { stations, journeys, warnings } = solveAt(modelOf(plans, rate), 1);
@@ -228,8 +228,8 @@ describe("random models", () => {
     );
   });
 
-  it("never lose utilization as the load increases", () => {
-    fc.assert(
+  it("never lose utilization as the load increases", async () => {
+    await fc.assert(
       fc.property(models, ({ plans, rate }) => {
         // Remove all failures, because they reduce downstream load.
         const failureFree = plans.map((plan) => ({

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bySize } from "#tests/support/sample-size.ts";
 import {
@@ -34,8 +34,8 @@ const formatters: readonly (readonly [
   ["money", (value) => formatMoney(value), { unit: "$" }, 1],
 ];
 
-test.each(formatters)("parses %s from its formatted text", (_name, format, field, scale) => {
-  fc.assert(
+test.each(formatters)("parses %s from its formatted text", async (_name, format, field, scale) => {
+  await fc.assert(
     fc.property(amount, (raw) => {
       const value = Number(raw.toPrecision(3));
       const read = parseAmount(format(value), field);
@@ -48,9 +48,9 @@ test.each(formatters)("parses %s from its formatted text", (_name, format, field
   );
 });
 
-test("parses a field's displayed text to its exact value in any unit", () => {
+test("parses a field's displayed text to its exact value in any unit", async () => {
   const units = fc.constantFrom(undefined, "ms", "min", "/s", "B", "%", "×", "$", "days");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true, min: -1e20, max: 1e20 }), units, (value, unit) => {
       const read = parseAmount(formatFieldAmount(value), { unit, value });
       expect(read).toEqual({ kind: "value", value, isConverted: false });
@@ -59,9 +59,9 @@ test("parses a field's displayed text to its exact value in any unit", () => {
   );
 });
 
-test("parses the editable text of any finite number back to the same number", () => {
+test("parses the editable text of any finite number back to the same number", async () => {
   const units = fc.constantFrom(undefined, "ms", "min", "/s", "B", "%", "×", "$", "days");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), units, (value, unit) => {
       expect(parseAmount(formatFieldAmount(value), { unit, value })).toMatchObject({ kind: "value", value });
     }),
@@ -69,7 +69,7 @@ test("parses the editable text of any finite number back to the same number", ()
   );
 });
 
-test("never throws or returns a value outside the field's constraints", () => {
+test("never throws or returns a value outside the field's constraints", async () => {
   const chars = fc.constantFrom(..."0123456789.,' _-+kMGTh%$€x×/^esmindBi\u202f\u0661\uff15\u00b2");
   const text = fc.oneof(fc.string({ unit: "binary" }), fc.string({ unit: chars, maxLength: 12 }));
   const field = fc.record({
@@ -80,7 +80,7 @@ test("never throws or returns a value outside the field's constraints", () => {
   });
   const numRuns = bySize({ small: 1250, full: 5000 });
   let values = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(text, field, (input, constraints) => {
       const read = parseAmount(input, constraints);
       if (read.kind === "problem") expect(read.message).toMatch(/^[A-Z].*\.$/);

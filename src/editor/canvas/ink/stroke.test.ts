@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Position } from "#src/core/design/document.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -17,8 +17,8 @@ function distance(point: Position, line: readonly Position[]): number {
   return Math.min(...line.slice(1).map((end, index) => distanceToSegment([line[index] ?? end, end])));
 }
 
-test("a simplified stroke stays within the tolerance of every input point", () => {
-  fc.assert(
+test("a simplified stroke stays within the tolerance of every input point", async () => {
+  await fc.assert(
     fc.property(
       fc.array(positionArbitrary, { minLength: 2, maxLength: 60 }),
       fc.integer({ min: 1, max: 40 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { placeToolbar } from "./toolbar-position.ts";
@@ -28,14 +28,14 @@ test("the toolbar goes to the top of the canvas if no free position is near the 
   expect(positionFor(selection, [{ x: 0, y: 0, ...frame }])).toEqual({ x: 470, y: 8, ...bar });
 });
 
-test("a toolbar near the selection never overlaps a node or leaves the canvas", () => {
+test("a toolbar near the selection never overlaps a node or leaves the canvas", async () => {
   const box = fc.record({
     x: fc.integer({ min: -100, max: 1200 }),
     y: fc.integer({ min: -100, max: 800 }),
     width: fc.integer({ min: 20, max: 300 }),
     height: fc.integer({ min: 20, max: 200 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(box, { maxLength: 20 }), (others) => {
       const position = positionFor(selection, others);
       if (position.y === 8) return;

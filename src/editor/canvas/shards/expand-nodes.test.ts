@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -18,9 +18,9 @@ function expand(records: readonly DesignNode[], previous: Expansion | null = nul
   return { expansion, boxes, boxOf: (id: string) => boxes.get(id) as Box };
 }
 
-it("leaves no cards overlapping, wherever the neighbors are", () => {
+it("leaves no cards overlapping, wherever the neighbors are", async () => {
   const coordinate = fc.integer({ min: -900, max: 900 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(coordinate, coordinate), { maxLength: 30 }), (positions) => {
       const records = [card("db", 0, 0)];
       for (const [x, y] of positions) {

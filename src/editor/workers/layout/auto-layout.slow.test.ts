@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
@@ -34,18 +34,14 @@ test("auto layout is idempotent on the templates", async () => {
 }, 600_000);
 
 test("after auto layout of any selection, containers enclose only their members and nothing overlaps", async () => {
-  const property = fc.asyncProperty(
-    nestedDesigns(12),
-    fc.array(fc.nat(11), { maxLength: 4 }),
-    async (design, picks) => {
-      const after = await autoLayout(
-        withLayout(design),
-        picks.map((index) => `n${index}`),
-      );
-      expect(findContainmentErrors(after)).toEqual([]);
-      expect(findContainmentErrors(withAllExpanded(after, isContainer))).toEqual([]);
-    },
-  );
+  const property = fc.property(nestedDesigns(12), fc.array(fc.nat(11), { maxLength: 4 }), async (design, picks) => {
+    const after = await autoLayout(
+      withLayout(design),
+      picks.map((index) => `n${index}`),
+    );
+    expect(findContainmentErrors(after)).toEqual([]);
+    expect(findContainmentErrors(withAllExpanded(after, isContainer))).toEqual([]);
+  });
   await fc.assert(property, { numRuns: bySize({ small: 20, full: 300 }) });
 }, 120_000);
 

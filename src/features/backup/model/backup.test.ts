@@ -79,8 +79,8 @@ const design = fc
 const designs = fc.uniqueArray(design, { selector: (row) => row.id, maxLength: 6 });
 
 describe("a backup archive", () => {
-  test("round-trips any set of designs", () => {
-    void fc.assert(
+  test("round-trips any set of designs", async () => {
+    await fc.assert(
       fc.property(designs, (all) => {
         const restored = readAll(backupOf(all)).map(({ read }) => read);
         expect(restored).toEqual(all.map((row) => ({ ok: true, value: { ...row, nodeCount: 0, edgeCount: 0 } })));
@@ -197,9 +197,9 @@ describe("a backup archive", () => {
     expect(openBackup(bytes, testKinds)).toMatchObject({ ok: false, problem: [{ message: expect.any(String) }] });
   });
 
-  test("never throws when it's read with a corrupt byte", () => {
+  test("never throws when it's read with a corrupt byte", async () => {
     const intact = backupOf([storedDesign("a", "First"), storedDesign("b", "Second")]);
-    void fc.assert(
+    await fc.assert(
       fc.property(fc.nat(intact.length - 1), fc.nat(255), (offset, byte) => {
         const bytes = intact.slice();
         bytes[offset] = byte;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { setPrices, setRequirements } from "#src/core/design/commands/design-commands.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
@@ -29,7 +29,7 @@ afterEach(() => void vi.useRealTimers());
 test("three concurrent editors converge despite disconnects, lose no edits, and undo only their own", async () => {
   const totals = { undos: 0, refusals: 0 };
   await fc.assert(
-    fc.asyncProperty(fc.nat(), async (seed) => {
+    fc.property(fc.nat(), async (seed) => {
       const random = seededRandom(seed);
       const room = testRoom();
       const ids = ["0", "1", "2"];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { guidePages } from "./contents.ts";
 import { findStrongGuideMatches, searchGuide } from "./search-guide.ts";
@@ -89,9 +89,9 @@ test("search matches prefixes and tolerates typos", () => {
   expect(findStrongGuideMatches("monolyth")).toEqual([]);
 });
 
-test("search returns nothing for nonsense, and ignores surrounding spaces and punctuation", () => {
+test("search returns nothing for nonsense, and ignores surrounding spaces and punctuation", async () => {
   for (const query of ["", " ?", "zzzz", "x".repeat(1e6)]) expect(searchGuide(query)).toEqual([]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => topPageId(text) === topPageId(` ${text} ?`)),
     { seed: 1 },
   );

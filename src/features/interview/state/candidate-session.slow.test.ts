@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
@@ -80,10 +80,10 @@ const putNode: Command<readonly [string, string]> = (design, [id, name]) => {
   return succeed({ ...design, nodes });
 };
 
-test("the log replays forward and backward for any sequence of edits, undos, and topics", () => {
+test("the log replays forward and backward for any sequence of edits, undos, and topics", async () => {
   const edit = fc.tuple(fc.constantFrom("a", "b", "c"), fc.constantFrom("", "x", "y"));
   const step = fc.oneof(edit, edit, fc.constantFrom("undo", "redo", "load", "latency"), fc.nat(1500));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: "max" }), (steps) => {
       const { session, state, add, logged, practice } = startPractice();
       for (const action of steps) {

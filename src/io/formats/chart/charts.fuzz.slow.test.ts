@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -80,9 +80,9 @@ function read(reader: GraphReader, text: string, files: Readonly<Record<string, 
 describe.each(languages)("$header", ({ header, footer = "", reader, statements }) => {
   const lines = statements.split("¦").map((statement) => `${statement}\n`);
 
-  test("gives a valid design with every node, or an error with a line, for any input", () => {
+  test("gives a valid design with every node, or an error with a line, for any input", async () => {
     const segment = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...lines) }, fc.constantFrom(...symbols));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(segment, { maxLength: 14 }), (segments) => {
         const text = `${header}\n${segments.join("")}${footer}`;
         const result = read(reader, text);

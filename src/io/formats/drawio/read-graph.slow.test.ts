@@ -1,5 +1,5 @@
 import { deflateRawSync, deflateSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import {
@@ -146,7 +146,7 @@ describe("bad input", () => {
     expect(readOrThrow(readGraph, text).components[1]?.name).toBe("&big;");
   });
 
-  test("returns a consistent graph for any cells", () => {
+  test("returns a consistent graph for any cells", async () => {
     const id = fc.constantFrom("0", "1", "a", "b", "c", "d", "e", "__proto__", "constructor");
     const number = fc.constantFrom(0, 10, 20, 40, 120, 400, -50, 1e308, Number.NaN);
     const label = fc.constantFrom("", "API", "Legend", "1", "VPC", "<b>a</b><br>%id%", "\n\n");
@@ -165,7 +165,7 @@ describe("bad input", () => {
       fc.tuple(id, label, fc.array(number, { maxLength: 4 }), style, id).map((values) => mxVertex(...values)),
       fc.tuple(id, end, end, style).map((values) => mxEdge(...values)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(cell, { maxLength: 16, size: "max" }), (cells) => {
         const { components, connections } = readOrThrow(readGraph, mxModel(cells));
         const keys = components.map(({ key }) => key);

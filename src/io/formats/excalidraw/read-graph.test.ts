@@ -1,5 +1,5 @@
 import { deflateSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { pngWithChunk, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
@@ -147,7 +147,7 @@ test.each([
   });
 });
 
-test("connects only its own components for any elements", () => {
+test("connects only its own components for any elements", async () => {
   const id = fc.constantFrom("a", "b", "c", "d", "__proto__", "constructor");
   const any = <Value>(usual: fc.Arbitrary<Value>) =>
     fc.oneof({ arbitrary: usual, weight: 8 }, { arbitrary: fc.jsonValue({ maxDepth: 2 }), weight: 1 });
@@ -162,7 +162,7 @@ test("connects only its own components for any elements", () => {
     groupIds: any(fc.array(id, { maxLength: 2 })),
     points: any(fc.array(fc.tuple(number, number), { maxLength: 4 })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(any(fields), { maxLength: 10 }), (elements) => {
       const { components, connections } = readOrThrow(readGraph, sceneOf(elements));
       const keys = components.map(({ key }) => key);

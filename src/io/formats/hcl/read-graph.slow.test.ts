@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { inferFlow } from "#src/io/import/flow/infer-flow.ts";
@@ -286,8 +286,8 @@ test("detects pasted source, but not D2 or a README that quotes it", () => {
   ]);
 });
 
-test("evaluates any JSON value to itself", () => {
-  fc.assert(
+test("evaluates any JSON value to itself", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 3 }), (json) => {
       const text = JSON.stringify(json, null, 1);
       expect(toJson(evaluate(text.replace(/([$%])\{/g, "$1$1{")))).toEqual(JSON.parse(text));
@@ -296,9 +296,9 @@ test("evaluates any JSON value to itself", () => {
   );
 });
 
-test("returns a graph or a located error for damaged source", () => {
+test("returns a graph or a located error for damaged source", async () => {
   const text = `${shop["main.tf"]}\n${shop["modules/service/ecs.tf"]}`;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(text.length), fc.nat(12), fc.constantFrom(...'"{}[]().,?*\n', "", "null"), (at, cut, added) => {
       const result = readText(text.slice(0, at) + added + text.slice(at + cut));
       expect(result.ok ? result.value.components.length : result.problem.at?.line).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import type { ReadOptions, SourceFile } from "#src/io/import/graph-reader.ts";
@@ -163,9 +163,9 @@ test.each([
   );
 });
 
-test("a damaged overlay gives manifests or an error in one of its files", () => {
+test("a damaged overlay gives manifests or an error in one of its files", async () => {
   const words = fc.constantFrom("", "[]", "{}", "null", "__proto__", "..", "-1", '"("', "[[a]]");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.entries(shop)), fc.nat(), words, ([path, text], position, word) => {
       const tokens = text.split(/([\w./]+)/);
       const damaged = tokens.with(2 * (position % Math.floor(tokens.length / 2)) + 1, word).join("");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildImport } from "#src/io/import/build-import.ts";
 import { inferFlow } from "#src/io/import/flow/infer-flow.ts";
@@ -385,7 +385,7 @@ describe("secrets and bad input", () => {
     expect(read(text)).toMatchObject({ ok: true, value: { components: [{ name: "__proto__" }] } });
   });
 
-  it("gives a valid design or an error for any damage", () => {
+  it("gives a valid design or an error for any damage", async () => {
     const property = fc.property(fc.oneof(damagedJson(threeTiers), damagedJson(plan)), (text) => {
       const result = read(text);
       const files = [{ path: "main.json", text }] as const;
@@ -395,6 +395,6 @@ describe("secrets and bad input", () => {
         });
       else expect(result.problem.at?.line).toBe(1);
     });
-    fc.assert(property, { numRuns: bySize({ small: 25, full: 100 }) });
+    await fc.assert(property, { numRuns: bySize({ small: 25, full: 100 }) });
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildImport } from "#src/io/import/build-import.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
@@ -351,13 +351,13 @@ describe("damaged traces", () => {
     expect(graphOf(toJaeger(spans)).components.map(({ name }) => name)).toEqual(["Users", "__proto__", "constructor"]);
   });
 
-  it("gives a valid design or an error for any damage", () => {
+  it("gives a valid design or an error for any damage", async () => {
     const documents = [
       toJaeger(sample),
       { resourceSpans: toOtlp(sample) },
       [{ parent: "a", child: "b", callCount: 2 }],
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(...documents.map(damagedJson)), (text) => {
         const result = read(text);
         const files = [{ path: "traces.json", text }] as const;

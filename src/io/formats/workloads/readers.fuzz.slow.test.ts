@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { GraphResult } from "#src/io/import/graph-reader.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
@@ -36,27 +36,29 @@ function expectValid(result: GraphResult): void {
   expect(connections.filter(({ source, target }) => !defined.has(source) || !defined.has(target))).toEqual([]);
 }
 
-test("any Compose structure gives a consistent graph or an error with a line", () => {
+test("any Compose structure gives a consistent graph or an error with a line", async () => {
   const services = fc.dictionary(names, fc.oneof(value, fc.dictionary(keys, value)), { minKeys: 1 });
-  fc.assert(fc.property(services, (all) => expectValid(tryRead(readCompose, JSON.stringify({ services: all })))));
+  await fc.assert(fc.property(services, (all) => expectValid(tryRead(readCompose, JSON.stringify({ services: all })))));
 });
 
-test("any Kubernetes structure gives a consistent graph or an error with a line", () => {
+test("any Kubernetes structure gives a consistent graph or an error with a line", async () => {
   const template = fc.record({ metadata: value, spec: fc.record({ containers: fc.array(value, { maxLength: 2 }) }) });
   const resource = fc.record({
     kind: words("Deployment StatefulSet Pod Service Ingress ConfigMap Secret ScaledObject HTTPRoute List"),
     metadata: fc.record({ name: names, namespace: names }, { requiredKeys: ["name"] }),
     spec: fc.oneof(value, fc.record({ template })),
   });
-  fc.assert(fc.property(fc.array(resource), (items) => expectValid(tryRead(readKubernetes, JSON.stringify(items)))));
+  await fc.assert(
+    fc.property(fc.array(resource), (items) => expectValid(tryRead(readKubernetes, JSON.stringify(items)))),
+  );
 });
 
-test("any sequence of YAML tokens gives a consistent graph or an error with a line", () => {
+test("any sequence of YAML tokens gives a consistent graph or an error with a line", async () => {
   const syntax = words(
     `: : - ? , [ ] { } &a *a <<: !reset !override !!omap !!set !!binary !!timestamp | " ' # --- %YAML`,
   );
   const tokens = fc.array(fc.oneof(names, keys, syntax, fc.constantFrom("\n", "\n  ", "\n    ")), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(tokens, (body) => {
       for (const reader of [readCompose, readKubernetes])
         expectValid(tryRead(reader, `services:\n  a: ${body.join(" ")}`));
@@ -65,14 +67,14 @@ test("any sequence of YAML tokens gives a consistent graph or an error with a li
   );
 });
 
-test("any options give positive sizes, and keep a password out of the graph", () => {
+test("any options give positive sizes, and keep a password out of the graph", async () => {
   const options =
     words(`gunicorn puma celery -w -c --threads=3 workers 2 0 -1 1e999 1:4 $A { } ; = upstream backend server
     db:80 weight=2 proxy_pass proxy_read_timeout timeout maxmemory weighted: --password=max_hunter2=1`);
   const text = fc
     .array(fc.oneof({ arbitrary: options, weight: 5 }, fc.constant("\n")), { size: "medium" })
     .map((all) => all.join(" "));
-  fc.assert(
+  await fc.assert(
     fc.property(names, text, text, (image, command, content) => {
       const services = { app: { image, command, configs: ["main"] }, db: { image: "postgres" } };
       const { graph, component } = readDeployment(
@@ -85,12 +87,12 @@ test("any options give positive sizes, and keep a password out of the graph", ()
   );
 });
 
-test("any Dockerfile gives a graph that keeps its secrets out", () => {
+test("any Dockerfile gives a graph that keeps its secrets out", async () => {
   const line = fc.tuple(
     words("FROM from CMD ENTRYPOINT ENV COPY #"),
     fc.array(words(`nginx a AS \\ [" ", "] gunicorn -w 2 /etc/nginx PASSWORD=hunter2`)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       const text = `FROM python\n${lines.map((parts) => parts.flat().join(" ")).join("\n")}`;
       const { graph } = readDeployment(readCompose, { "compose.yaml": "services: {a: {build: .}}", Dockerfile: text });
@@ -99,9 +101,9 @@ test("any Dockerfile gives a graph that keeps its secrets out", () => {
   );
 });
 
-test("any route or scaling values give a design that keeps secrets out", () => {
+test("any route or scaling values give a design that keeps secrets out", async () => {
   const amount = words("0 1 50 101 999999999 -1 1e999 250m 2s hunter2");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(amount, { minLength: 6, maxLength: 6 }), ([weight, timeout, attempts, cpu, count, period]) => {
       const route = ["a", "b"].map((host, index) => ({ destination: { host }, weight: index ? weight : count }));
       const routing = { hosts: ["a"], gateways: ["edge", "mesh"], http: [{ route, timeout, retries: { attempts } }] };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Design, Entity } from "#src/core/design/document.ts";
 import { type EntityUse, keySpreads, type ShardKey } from "#src/core/design/entities/entity.ts";
@@ -67,8 +67,8 @@ const designs = fc.array(entity, { maxLength: 3 }).map((all): Design => {
   return { ...base, entities: indexById(entities), journeys };
 });
 
-it("an export opens with the same entities and uses", () => {
-  fc.assert(
+it("an export opens with the same entities and uses", async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const { entities, journeys } = sketchFrom(writeTextSyntax(design));
       expect([[...entities], journeys]).toEqual([[...design.entities], design.journeys]);
@@ -77,8 +77,8 @@ it("an export opens with the same entities and uses", () => {
   );
 });
 
-it("the text pane states any entities and uses, without a warning", () => {
-  fc.assert(
+it("the text pane states any entities and uses, without a warning", async () => {
+  await fc.assert(
     fc.property(designs, (drawn) => {
       const design = { ...drawn, text: { lines } };
       const { text, problems } = showText(design);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode, JsonValue } from "#src/core/design/document.ts";
@@ -114,7 +114,7 @@ describe("facts about a component", () => {
     expect(lastNode("api 8 vCPU", applyTextSyntax("api on m5.large").design).settings).toEqual({ cpusPerInstance: 8 });
   });
 
-  test("reads the same facts in any order, position, and letter case", () => {
+  test("reads the same facts in any order, position, and letter case", async () => {
     const facts = [
       "db.r6g.large",
       "multi-AZ",
@@ -135,7 +135,7 @@ describe("facts about a component", () => {
       ])
         expect(lastNode(`mysql ${text}`)).toEqual(expected);
     });
-    fc.assert(property, { seed: 49, numRuns: bySize({ small: 6, full: 25 }) });
+    await fc.assert(property, { seed: 49, numRuns: bySize({ small: 6, full: 25 }) });
   });
 });
 
@@ -193,7 +193,7 @@ function valuesOf({
   return fc.constantFrom(...numbers, ...(optional ? [null] : []));
 }
 
-test("exports and reads back any valid settings of any type", () => {
+test("exports and reads back any valid settings of any type", async () => {
   const nodes = fc.constantFrom(...catalog.values()).chain((kind) =>
     fc
       .shuffledSubarray([...kind.form], { maxLength: Math.min(6, kind.form.length) })
@@ -205,7 +205,7 @@ test("exports and reads back any valid settings of any type", () => {
     const text = writeTextSyntax({ ...emptyDesign(), nodes: new Map([["a", node]]) });
     expect(lastNode(text), text).toEqual({ ...node, warnings: [] });
   });
-  fc.assert(property, { seed: 49, numRuns: bySize({ small: 25, full: 100 }) });
+  await fc.assert(property, { seed: 49, numRuns: bySize({ small: 25, full: 100 }) });
 });
 
 test("ignores an unknown value after an existing component's name, unless the name is quoted or forced new", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
@@ -156,7 +156,7 @@ describe("an unknown word changes no amount", () => {
     fc.stringMatching(/^zq[a-z]{1,8}$/),
   );
 
-  test("in any order and position of amounts", () => {
+  test("in any order and position of amounts", async () => {
     const amountsByName = {
       users: ["5k/s", "80% reads", "p99 < 200ms", "99.9% availability"],
       partners: ["reads 1,200 rps", "30 writes per minute"],
@@ -183,7 +183,7 @@ describe("an unknown word changes no amount", () => {
       expect(modelOfText(text), text).toEqual(modelOfText(`${name}${form(amounts)} -> s3`));
       expect(warningsOf(text).map(({ at }) => text.slice(at.from, at.to))).toContain(word);
     });
-    fc.assert(property, { seed: 1, numRuns: bySize({ small: 150, full: 3000 }) });
+    await fc.assert(property, { seed: 1, numRuns: bySize({ small: 150, full: 3000 }) });
   });
 
   test.each([
@@ -197,7 +197,7 @@ describe("an unknown word changes no amount", () => {
     "users (36k orders an hour)",
     "users: 1500 requests per second",
     "users reads 900 rps writes 100 rps",
-  ])("between any two words of %j, or else the rate is reported as lost", (plain) => {
+  ])("between any two words of %j, or else the rate is reported as lost", async (plain) => {
     const rateOf = (text: string): number =>
       sumBy([...applyTextSyntax(text).design.journeys.values()], ({ ratePerSecond = 0 }) => ratePerSecond);
     const expected = rateOf(`${plain} -> api`);
@@ -208,11 +208,11 @@ describe("an unknown word changes no amount", () => {
         if (!warningsOf(text).some(({ losesRate }) => losesRate)) expect(rateOf(text), text).toBeCloseTo(expected);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: bySize({ small: 6, full: 60 }) });
+    await fc.assert(property, { seed: 1, numRuns: bySize({ small: 6, full: 60 }) });
   });
 
   const sketches = [...realisticDesigns, ...generatedDesigns(bySize({ small: 5, full: 50 }))];
-  test.each(sketches.filter(({ fileName }) => fileName.endsWith(".line.txt")))("in $id", ({ text }) => {
+  test.each(sketches.filter(({ fileName }) => fileName.endsWith(".line.txt")))("in $id", async ({ text }) => {
     const ends = parseTextSyntax(text).nodes.flatMap(({ at, span = at, rates, instances, shards, hitRatio }) =>
       (rates ?? instances ?? shards ?? hitRatio) !== undefined && span.to > at.to ? span.to : [],
     );
@@ -222,7 +222,7 @@ describe("an unknown word changes no amount", () => {
       expect(changed).not.toBe(text);
       expect(modelOfText(changed)).toEqual(expected);
     });
-    fc.assert(property, { seed: text.length, numRuns: bySize({ small: 1, full: 5 }) });
+    await fc.assert(property, { seed: text.length, numRuns: bySize({ small: 1, full: 5 }) });
   });
 });
 

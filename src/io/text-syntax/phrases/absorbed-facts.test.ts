@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
@@ -233,25 +233,25 @@ describe("any phrase of the syntax", () => {
     expect(warningsOf(base + addition)).not.toEqual([]);
   }
 
-  test("sets nothing on a component after a negation", () => {
+  test("sets nothing on a component after a negation", async () => {
     const name = fc.constantFrom("postgres", "redis", "kafka", "orders service x2");
     const form = fc.constantFrom(" #", " (#)", " with #", ", #");
     const property = fc.property(name, form, negation, componentPhrase, (target, position, word, phrase) => {
       expectNoEffect(`users 50/s -> api -> ${target}`, position.replace("#", `${word} ${phrase}`));
     });
-    fc.assert(property, options);
+    await fc.assert(property, options);
   });
 
-  test("sets nothing on a connection after a negation", () => {
+  test("sets nothing on a connection after a negation", async () => {
     const start = fc.constantFrom("charge ", "charge, ", "x2, ");
     const property = fc.property(start, negation, callPhrase, (label, word, phrase) => {
       const base = `users 50/s -> api -> redis, stripe: ${label.replace(/,? $/, "")}`;
       expectNoEffect(base, `${label.includes(",") ? "," : ""} ${word} ${phrase}`);
     });
-    fc.assert(property, options);
+    await fc.assert(property, options);
   });
 
-  test("gets no warning in quotes, or in a name that Plimsoll writes", () => {
+  test("gets no warning in quotes, or in a name that Plimsoll writes", async () => {
     const words = fc.array(fc.oneof(negation, componentPhrase, callPhrase, fc.constantFrom("pool", "with", "db")), {
       minLength: 1,
       maxLength: 4,
@@ -261,6 +261,6 @@ describe("any phrase of the syntax", () => {
       expect(warningsOf(`api -> ${quoteText(name)}: ${quoteText(name)}`)).toEqual([]);
       expect(parseTextSyntax(`api -> ${quotedIfNeeded(name)}`).warnings).toEqual([]);
     });
-    fc.assert(property, options);
+    await fc.assert(property, options);
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
@@ -157,30 +157,30 @@ describe("an unknown word after an amount", () => {
   // Before a word, "x86" is an architecture.
   const number = fc.integer({ min: 2, max: 99 }).filter((value) => value !== 86);
 
-  function expectSameReading(lists: fc.Arbitrary<string[]>, read: (text: string) => unknown): void {
+  async function expectSameReading(lists: fc.Arbitrary<string[]>, read: (text: string) => unknown): Promise<void> {
     const property = fc.property(lists, number, word, fc.nat(), separator, (phrases, value, unknown, at, joiner) => {
       const items = phrases.map((phrase) => phrase.replace("#", String(value)));
       const index = at % items.length;
       const withWord = items.with(index, `${items[index]} ${unknown}`);
       expect(read(withWord.join(joiner))).toEqual(read(items.join(joiner)));
     });
-    fc.assert(property, { numRuns: bySize({ small: 60, full: 800 }) });
+    await fc.assert(property, { numRuns: bySize({ small: 60, full: 800 }) });
   }
 
-  test("never changes a connection's settings", () => {
+  test("never changes a connection's settings", async () => {
     const phrases = ["x#", "#%", "timeout #s", "retry # times", "batch #", "weight #", "# KB responses"];
-    expectSameReading(fc.shuffledSubarray(phrases, { minLength: 1 }), (text) => {
+    await expectSameReading(fc.shuffledSubarray(phrases, { minLength: 1 }), (text) => {
       const { settings, nodeCount } = readCall(text);
       return { settings, nodeCount };
     });
   });
 
-  test.each(["", "from app, "])("never changes a journey whose header starts with %j", (source) => {
+  test.each(["", "from app, "])("never changes a journey whose header starts with %j", async (source) => {
     const lists = fc
       .constantFrom("#/s", "writes #k/day", "# rps", "# users", "rate: #/s")
       .chain((load) =>
         fc.shuffledSubarray([load, "p99 < #ms", "99.#% availability", "low priority"], { minLength: 4 }),
       );
-    expectSameReading(lists, (text) => readJourney(`Buy: ${source}${text}`).journey);
+    await expectSameReading(lists, (text) => readJourney(`Buy: ${source}${text}`).journey);
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { breakerOf } from "#tests/support/engine/simulation-mechanisms.ts";
@@ -63,8 +63,8 @@ describe("circuit breaker", () => {
     expect(breaker.state).toBe(breakerState.open);
   });
 
-  it("matches a naive sliding window over all results", () => {
-    fc.assert(
+  it("matches a naive sliding window over all results", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           failureRatio: fc.constantFrom(0.1, 0.25, 0.3, 0.5, 0.75, 1),

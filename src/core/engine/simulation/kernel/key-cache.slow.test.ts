@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { keyCacheOf } from "#tests/support/engine/simulation-mechanisms.ts";
@@ -253,49 +253,52 @@ describe("KeyCache", () => {
     { maxLength: 250 },
   );
 
-  it.each(["lru", "lfu", "fifo"] as const)("matches a naive list implementation under %s", (eviction: Eviction) => {
-    fc.assert(
-      fc.property(
-        steps,
-        fc.integer({ min: 0, max: 9 }),
-        fc.constantFrom(null, 5, 30),
-        fc.boolean(),
-        // Cover keys that share a counter in the frequency table, and keys above 32 bits.
-        fc.constantFrom(1, 2 ** 40 + 1),
-        (operations, capacity, ttlMs, ttlRenewedByHits, factor) => {
-          const config = cacheConfig(capacity, 13, 1, { eviction, ttlMs, ttlRenewedByHits });
-          const cache = keyCacheOf(config, stream("victims"));
-          const naive = new NaiveCache(config);
-          let now = 0;
-          for (const { what, key: rank, gapMs } of operations) {
-            const key = rank * factor;
-            now += gapMs;
-            if (what === "get") {
-              const hit = cache.find(key, now);
-              expect(hit).toBe(naive.find(key, now));
-              if (hit) continue;
-              cache.store(key, now);
-              naive.store(key, now);
-            } else if (what === "store") {
-              cache.store(key, now);
-              naive.store(key, now);
-            } else if (what === "remove") {
-              cache.remove(key);
-              naive.remove(key);
-            } else if (what === "age") expect(cache.ageOf(key, now)).toEqual(naive.ageOf(key, now));
-            else if (rank === 0) {
-              cache.flush();
-              naive.flush();
+  it.each(["lru", "lfu", "fifo"] as const)(
+    "matches a naive list implementation under %s",
+    async (eviction: Eviction) => {
+      await fc.assert(
+        fc.property(
+          steps,
+          fc.integer({ min: 0, max: 9 }),
+          fc.constantFrom(null, 5, 30),
+          fc.boolean(),
+          // Cover keys that share a counter in the frequency table, and keys above 32 bits.
+          fc.constantFrom(1, 2 ** 40 + 1),
+          (operations, capacity, ttlMs, ttlRenewedByHits, factor) => {
+            const config = cacheConfig(capacity, 13, 1, { eviction, ttlMs, ttlRenewedByHits });
+            const cache = keyCacheOf(config, stream("victims"));
+            const naive = new NaiveCache(config);
+            let now = 0;
+            for (const { what, key: rank, gapMs } of operations) {
+              const key = rank * factor;
+              now += gapMs;
+              if (what === "get") {
+                const hit = cache.find(key, now);
+                expect(hit).toBe(naive.find(key, now));
+                if (hit) continue;
+                cache.store(key, now);
+                naive.store(key, now);
+              } else if (what === "store") {
+                cache.store(key, now);
+                naive.store(key, now);
+              } else if (what === "remove") {
+                cache.remove(key);
+                naive.remove(key);
+              } else if (what === "age") expect(cache.ageOf(key, now)).toEqual(naive.ageOf(key, now));
+              else if (rank === 0) {
+                cache.flush();
+                naive.flush();
+              }
+              expect(cache.size).toBe(naive.keys.length);
             }
-            expect(cache.size).toBe(naive.keys.length);
-          }
-          for (let rank = 0; rank <= 12; rank++)
-            expect(cache.ageOf(rank * factor, now)).toEqual(naive.ageOf(rank * factor, now));
-        },
-      ),
-      { seed: 6, numRuns: bySize({ small: 75, full: 300 }) },
-    );
-  });
+            for (let rank = 0; rank <= 12; rank++)
+              expect(cache.ageOf(rank * factor, now)).toEqual(naive.ageOf(rank * factor, now));
+          },
+        ),
+        { seed: 6, numRuns: bySize({ small: 75, full: 300 }) },
+      );
+    },
+  );
 
   it("evicts existing keys uniformly under random eviction, and never the new key", () => {
     const counts = new Array<number>(5).fill(0);

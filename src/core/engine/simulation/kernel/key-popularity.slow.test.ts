@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { bySize } from "#tests/support/sample-size.ts";
@@ -66,7 +66,7 @@ describe("KeyPopularity", () => {
     const partialSums: number[] = [];
     let sum = 0;
     // Sum in blocks to limit rounding error.
-    for (let first = 1; first <= keys; ) {
+    for (let first = 1; first <= keys;) {
       const next = ranks.find((rank) => rank >= first) ?? keys;
       const last = Math.min(next, first + 9999);
       let block = 0;
@@ -103,8 +103,8 @@ describe("KeyPopularity", () => {
     }
   });
 
-  it("maps larger uniform values to less popular keys, always within range", () => {
-    fc.assert(
+  it("maps larger uniform values to less popular keys, always within range", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.integer({ min: 1, max: 3000 }), fc.integer({ min: 1_000_001, max: 2_000_000 })),
         fc.double({ min: 0, max: 3, noNaN: true }),

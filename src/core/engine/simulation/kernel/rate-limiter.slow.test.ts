@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   fixedWindowRejectionRate,
@@ -111,9 +111,9 @@ describe("window-based rate limiters", () => {
     expect(counter.admits(3000)).toBe(true);
   });
 
-  it("match naive implementations that scan all admitted requests", () => {
+  it("match naive implementations that scan all admitted requests", async () => {
     const policies = ["fixed-window", "sliding-log", "sliding-counter"] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...policies),
         fc.integer({ min: 1, max: 40 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RetryBudget } from "./retry-budget.ts";
 
@@ -13,8 +13,8 @@ describe("RetryBudget", () => {
     expect(budget.admitsRetry()).toBe(false);
   });
 
-  it("never exceeds its retry ratio, and reaches it under steady demand", () => {
-    fc.assert(
+  it("never exceeds its retry ratio, and reaches it under steady demand", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(0, 0.1, 0.2, 1 / 3, 1, 2.5),
         fc.array(fc.boolean(), { maxLength: 2000 }),

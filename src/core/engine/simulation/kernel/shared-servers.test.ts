@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
@@ -169,7 +169,7 @@ describe("SharedServers", () => {
     expect(() => servers.add(101, 0, 5)).toThrow(/already in service/);
   });
 
-  it("matches a naive list implementation under random adds, removals, and resizes", () => {
+  it("matches a naive list implementation under random adds, removals, and resizes", async () => {
     const steps = fc.array(
       fc.record({
         gapMs: fc.double({ min: 0, max: 6, noNaN: true }),
@@ -179,7 +179,7 @@ describe("SharedServers", () => {
       }),
       { maxLength: 120 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.constantFrom<number>(1, 2, 3.5), (operations, count) => {
         const scalability = { contention: 0.1, coherency: 0.01 };
         let serverCount = count;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -69,10 +69,10 @@ test("goals export as a valid question that starts with only the clients", async
   expect([...(await loadInitialDesign(question)).nodes.values()].map(({ kind }) => kind)).toEqual(["client"]);
 });
 
-test("goals round-trip through JSON, a new goal replaces a matching one, and invalid text yields no goals", () => {
+test("goals round-trip through JSON, a new goal replaces a matching one, and invalid text yields no goals", async () => {
   expect(readGoals(JSON.stringify(goals))).toEqual(goals);
   expect(goals.reduce(withGoal, [])).toEqual([1, 3, 5, 6, 7].map((at) => goals[at]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.json(), fc.string()), (text) => readGoals(text).length === 0),
     { seed: 17 },
   );

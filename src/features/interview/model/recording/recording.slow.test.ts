@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -34,8 +34,8 @@ const designSequences = fc
     ),
   );
 
-test("a recording round-trips byte for byte, and replays the design at every point in time", () => {
-  fc.assert(
+test("a recording round-trips byte for byte, and replays the design at every point in time", async () => {
+  await fc.assert(
     fc.property(designSequences, (designs) => {
       const printed = printRecording(appendSteps(empty, ...designs));
       const read = readRecording(printed);
@@ -49,8 +49,8 @@ test("a recording round-trips byte for byte, and replays the design at every poi
   );
 });
 
-test("mergeEventLogs ignores the order of events and duplicates", () => {
-  fc.assert(
+test("mergeEventLogs ignores the order of events and duplicates", async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray([...complete.events], { minLength: complete.events.length }), (shuffled) => {
       expect(mergeEventLogs(shuffled, shuffled.toReversed())).toEqual(complete.events);
     }),
@@ -107,10 +107,10 @@ test.each<[string, (file: ReturnType<typeof JSON.parse>) => unknown, RegExp]>([
   expect(read.ok ? null : read.problem[0]).toMatchObject({ message: expect.stringMatching(message), line: 1 });
 });
 
-test("a recording with any one value replaced is either rejected or can be replayed", () => {
+test("a recording with any one value replaced is either rejected or can be replayed", async () => {
   const values = [...text.matchAll(/(?<=:)(?:"[^"]*"|[\d.]+|true|false)(?=[,}])/g)];
   const other = fc.constantFrom("null", "-1", "0", '""', '"__proto__"', "[]", "{}", "1e308");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...values), other, ({ index, 0: old }, value) => {
       const read = readRecording(text.slice(0, index) + value + text.slice(index + old.length));
       expect(read.ok ? buildTimelineEntries(read.value).length : read.problem.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -66,12 +66,12 @@ test("a remote candidate receives the rates only after Scope, or if the intervie
   expect(receivedAfter({ type: "phase", phase: "draw" })).toContain('"ratePerSecond":5000');
 });
 
-test("any prompt gives a valid question that still counts as an own prompt", () => {
+test("any prompt gives a valid question that still counts as an own prompt", async () => {
   const word = fc.constantFrom(
     ..."Each riders Users bike 5k 2,000 per/s every 10 seconds and , . é 日本 own-1".split(" "),
   );
   const prompts = fc.array(fc.oneof(word, fc.constant("40 per second")), { minLength: 1, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(prompts, (words) => {
       const question = withGuesses(words.join(" "));
       expect(readQuestion(JSON.stringify(question))).toMatchObject({ ok: true });

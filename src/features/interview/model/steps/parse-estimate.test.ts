@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type EstimateUnit, estimateUnits } from "../round/estimates.ts";
 import { parseEstimate } from "./parse-estimate.ts";
@@ -87,8 +87,8 @@ const operator = fc.constantFrom("+", " + ", "*", " * ", " × ", " x ", "/", " /
 const expression = (depth: number): fc.Arbitrary<Expression> =>
   depth === 0 ? number : fc.oneof(number, fc.tuple(expression(depth - 1), operator, expression(depth - 1)).map(join));
 
-test("a random calculation has the value that arithmetic gives", () => {
-  fc.assert(
+test("a random calculation has the value that arithmetic gives", async () => {
+  await fc.assert(
     fc.property(expression(3), fc.constantFrom<EstimateUnit>("count", "per second"), ({ text, value }, unit) => {
       expect(calculate(text, unit) / value).toBeCloseTo(1, 9);
     }),
@@ -96,13 +96,13 @@ test("a random calculation has the value that arithmetic gives", () => {
   );
 });
 
-test("any text gives a finite, nonnegative number or an error message", () => {
+test("any text gives a finite, nonnegative number or an error message", async () => {
   const pieces = fc.array(fc.constantFrom(..."0129.,e()+-*/^x%$ ", "M", "B", "kB", "day", "s", "⁹"), { maxLength: 30 });
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
     pieces.map((all) => all.join("")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.constantFrom(...estimateUnits), (typed, unit) => {
       const parsed = parseEstimate(typed, unit);
       const value = parsed.ok ? (parsed.value ?? 0) : parsed.problem.length - 1;
