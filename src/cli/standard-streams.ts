@@ -14,7 +14,7 @@ export function readStream(fd: number, maxBytes: number): Uint8Array {
   const chunks: Uint8Array[] = [];
   const buffer = new Uint8Array(CHUNK);
   const pause = new Int32Array(new SharedArrayBuffer(4));
-  for (let total = 0; total <= maxBytes; ) {
+  for (let total = 0; total <= maxBytes;) {
     try {
       const length = readSync(fd, buffer);
       if (length === 0) break;
@@ -51,7 +51,7 @@ export const formatJson = (value: unknown): string => JSON.stringify(value, null
 
 export function print(text: string): void {
   // Write in chunks, because each copy of a large report takes 10 MB.
-  for (let from = 0; from <= text.length; ) {
+  for (let from = 0; from <= text.length;) {
     const lineEnd = text.indexOf("\n", from + CHUNK);
     const to = lineEnd < 0 ? text.length : lineEnd;
     process.stdout.write(`${escapeControlChars(text.slice(from, to))}\n`);

@@ -165,7 +165,7 @@ function overwriteInPlace(file: string, content: Uint8Array): void {
 }
 
 function writeAll(fd: number, content: Uint8Array): void {
-  for (let offset = 0; offset < content.length; )
+  for (let offset = 0; offset < content.length;)
     offset += writeSync(fd, content, offset, content.length - offset, offset);
 }
 

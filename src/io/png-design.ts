@@ -48,7 +48,7 @@ export function readFromPng(png: Uint8Array): string | null {
 export function* readChunks(png: Uint8Array): Generator<{ type: string; data: Uint8Array; isIntact: () => boolean }> {
   if (!isPng(png)) return;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
-  for (let offset = 8; offset + 12 <= png.length; ) {
+  for (let offset = 8; offset + 12 <= png.length;) {
     const [start, end] = [offset + 8, offset + 8 + view.getUint32(offset)];
     const type = String.fromCharCode(...png.subarray(start - 4, start));
     if (end + 4 > png.length || type === "IEND") return;

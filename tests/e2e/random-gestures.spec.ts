@@ -136,7 +136,7 @@ for (const seed of range(bySize({ small: 3, full: 50 })).map((index) => index + 
       return true;
     }
 
-    for (let done = 0; done < gestureCount; ) {
+    for (let done = 0; done < gestureCount;) {
       const name = pick(random, gestureNames) ?? "";
       if (await test.step(`${done + 1}: ${name}`, () => perform(name))) done += 1;
     }

@@ -45,7 +45,7 @@ export function simulateBreaker(breaker: CircuitBreaker, load: BreakerLoad, call
     }
     recorded.push(result);
     if (result.failed) failures++;
-    for (let first = recorded[oldest]; first !== undefined && first.at <= result.at - breaker.windowMs; ) {
+    for (let first = recorded[oldest]; first !== undefined && first.at <= result.at - breaker.windowMs;) {
       if (first.failed) failures--;
       first = recorded[++oldest];
     }

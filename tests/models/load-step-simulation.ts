@@ -13,7 +13,7 @@ export function simulateLoadStep(
   let waiting = 0;
   for (let run = 0; run < runs; run++) {
     let inSystem = 0;
-    for (let now = 0; ; ) {
+    for (let now = 0; ;) {
       const serving = Math.min(inSystem, instances) * capacityPerSecond;
       now += exponential(random, 1 / (ratePerSecond + serving));
       if (now > seconds) break;

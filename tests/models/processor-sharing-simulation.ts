@@ -44,7 +44,7 @@ export function simulateProcessorSharing(queue: {
   let now = 0;
   let nextArrival = -Math.log(1 - uniform()) / queue.offeredLoad;
   const inSystem: { readonly doneAt: number; readonly arrived: number }[] = [];
-  for (let finished = 0; finished < queue.requests; ) {
+  for (let finished = 0; finished < queue.requests;) {
     const first = inSystem.at(-1);
     const speed = Math.min(1, queue.servers / Math.max(1, inSystem.length));
     const nextEnd = first === undefined ? Number.POSITIVE_INFINITY : now + (first.doneAt - work) / speed;

@@ -91,7 +91,7 @@ export function bestCorrections(
     .filter(approachesPassing)
     .sort(ascending(({ after }) => after.cost.monthlyTotal ?? 0));
   const ranked: Step[] = [];
-  for (let left = steps; left.length > 0 && ranked.length < count; ) {
+  for (let left = steps; left.length > 0 && ranked.length < count;) {
     const best = left.reduce((chosen, step) => (isCloserToPassing(step.after, chosen.after) ? step : chosen));
     ranked.push(best);
     left = left.filter(({ fix }) => topicOf(fix) !== topicOf(best.fix));

@@ -297,7 +297,7 @@ function findNearestCauses(
   ]);
   const designWide = causes.filter((cause) => cause.at === null);
   const reached = new Set([...at, ...nodes.slice(0, 1), ...edges]);
-  for (let previousSize = -1; previousSize < reached.size; ) {
+  for (let previousSize = -1; previousSize < reached.size;) {
     const found = causes.filter((cause) => cause.at?.some((id) => reached.has(id)));
     if (found.length > 0) return previousSize < 0 ? found : [...designWide, ...found];
     previousSize = reached.size;

@@ -28,15 +28,7 @@ import type { FailureRule, KindRule } from "./rules/failure-rule.ts";
 import type { Role, VisitContext } from "./visit-context.ts";
 
 export type Category =
-  | "traffic"
-  | "compute"
-  | "data"
-  | "cache"
-  | "messaging"
-  | "coordination"
-  | "support"
-  | "external"
-  | "zones";
+  "traffic" | "compute" | "data" | "cache" | "messaging" | "coordination" | "support" | "external" | "zones";
 
 /** The queueing settings shared by all component types that serve requests. */
 export interface ServingSettings {

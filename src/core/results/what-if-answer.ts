@@ -5,8 +5,7 @@ import type { Fix } from "./finding.ts";
 
 /** A spike has only traffic effects. A failure has any others, and can include traffic. */
 export type WhatIfQuestion =
-  | { readonly type: "spike" | "failure"; readonly effects: readonly ScenarioEffect[] }
-  | DesignQuestion;
+  { readonly type: "spike" | "failure"; readonly effects: readonly ScenarioEffect[] } | DesignQuestion;
 
 /** The answer that every view shows. */
 export interface WhatIfAnswer {

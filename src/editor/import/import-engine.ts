@@ -33,8 +33,7 @@ export interface SourceSummary extends Pick<ImportSource, "formats" | "folderNam
 }
 
 export type FileOutcome =
-  | Exclude<ReadOutcome, { readonly type: "graph" }>
-  | { readonly type: "graph"; readonly summary: SourceSummary };
+  Exclude<ReadOutcome, { readonly type: "graph" }> | { readonly type: "graph"; readonly summary: SourceSummary };
 
 export interface PreviewImage {
   readonly svg: string;

@@ -46,7 +46,7 @@ function readAll(file: SyncFile): Uint8Array<ArrayBuffer> {
 }
 
 export function writeAll(file: SyncFile, bytes: Uint8Array<ArrayBuffer>): void {
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const count = file.write(bytes.subarray(offset), { at: offset });
     if (count <= 0) throw new Error("the browser wrote 0 bytes");
     offset += count;

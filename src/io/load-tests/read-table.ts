@@ -28,7 +28,7 @@ const sampleStart = /^"?(?:\w+"?[,;\t]"?)?(?:\d{10}|\d{2,4}[/-]\d\d[/-]\d{2,4}[ 
 /** Splits RFC 4180 text into rows. It tolerates spaces around cells, and quotes inside unquoted cells. */
 function* splitRows(text: string, from: number, separator: string): Generator<readonly string[]> {
   const lineEnd = (index: number) => text.indexOf("\n", index) + 1 || text.length + 1;
-  for (let start = from; start < text.length; ) {
+  for (let start = from; start < text.length;) {
     let end = lineEnd(start);
     let rest: string | null = text.slice(start, end - 1);
     const cells: string[] = [];

@@ -140,7 +140,7 @@ export class DiagramPrinter {
 
   /** The labels, legend, and captions depend on the zoom, so this lowers the zoom until they fit too. */
   private fit(space: Size, remarks: readonly string[]): { readonly zoom: number; readonly printed: PrintedDiagram } {
-    for (let zoom = 0.98 * zoomToFit(this.bounds, space); ; ) {
+    for (let zoom = 0.98 * zoomToFit(this.bounds, space); ;) {
       const drawn = this.draw(zoom, true);
       const captions = [...remarks, ...this.captionsOf(drawn)];
       const height = space.height - Math.min(maxCaptionHeight, estimateCaptionHeight(captions, space.width));

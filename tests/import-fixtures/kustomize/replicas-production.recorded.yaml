@@ -4,7 +4,7 @@ metadata:
   name: api
 spec:
   ports:
-  - port: 8080
+    - port: 8080
   selector:
     app: api
   type: LoadBalancer
@@ -15,7 +15,7 @@ metadata:
   name: db
 spec:
   ports:
-  - port: 5432
+    - port: 5432
   selector:
     app: db
 ---
@@ -34,13 +34,13 @@ spec:
         app: api
     spec:
       containers:
-      - env:
-        - name: DB_HOST
-          value: db
-        image: acme/api
-        name: api
-        ports:
-        - containerPort: 8080
+        - env:
+            - name: DB_HOST
+              value: db
+          image: acme/api
+          name: api
+          ports:
+            - containerPort: 8080
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -56,7 +56,7 @@ spec:
         app: db
     spec:
       containers:
-      - image: postgres:16
-        name: db
-        ports:
-        - containerPort: 5432
+        - image: postgres:16
+          name: db
+          ports:
+            - containerPort: 5432

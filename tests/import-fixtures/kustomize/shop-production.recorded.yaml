@@ -40,7 +40,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: api
     env: prod
@@ -57,7 +57,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: cache
     env: prod
@@ -74,7 +74,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: db
     env: prod
@@ -105,28 +105,28 @@ spec:
         env: prod
     spec:
       containers:
-      - args:
-        - serve
-        env:
-        - name: MODE
-          value: fast
-        - name: DB_ADDR
-          value: prod-db:80
-        - name: CACHE_HOST
-          value: prod-cache
-        envFrom:
-        - configMapRef:
-            name: prod-settings-dcdfftc98k
-        - secretRef:
-            name: prod-keys-k4fg6ddf84
-        image: acme/shop-api:1
-        name: api
-        ports:
-        - containerPort: 9090
-        - containerPort: 80
-        resources:
-          limits:
-            cpu: "2"
+        - args:
+            - serve
+          env:
+            - name: MODE
+              value: fast
+            - name: DB_ADDR
+              value: prod-db:80
+            - name: CACHE_HOST
+              value: prod-cache
+          envFrom:
+            - configMapRef:
+                name: prod-settings-dcdfftc98k
+            - secretRef:
+                name: prod-keys-k4fg6ddf84
+          image: acme/shop-api:1
+          name: api
+          ports:
+            - containerPort: 9090
+            - containerPort: 80
+          resources:
+            limits:
+              cpu: "2"
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -153,8 +153,8 @@ spec:
         env: prod
     spec:
       containers:
-      - image: redis:7
-        name: cache
+        - image: redis:7
+          name: cache
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -181,8 +181,8 @@ spec:
         env: prod
     spec:
       containers:
-      - image: postgres:16
-        name: db
+        - image: postgres:16
+          name: db
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -214,9 +214,9 @@ metadata:
   namespace: shop
 spec:
   rules:
-  - http:
-      paths:
-      - backend:
-          service:
-            name: prod-api
-        path: /
+    - http:
+        paths:
+          - backend:
+              service:
+                name: prod-api
+            path: /

@@ -38,7 +38,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: api
     env: staging
@@ -55,7 +55,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: cache
     env: staging
@@ -72,7 +72,7 @@ metadata:
   namespace: shop
 spec:
   ports:
-  - port: 80
+    - port: 80
   selector:
     app: db
     env: staging
@@ -104,28 +104,28 @@ spec:
         env: staging
     spec:
       containers:
-      - args:
-        - run
-        - serve
-        env:
-        - name: MODE
-          value: fast
-        - name: DB_ADDR
-          value: prod-db:80
-        - name: CACHE_HOST
-          value: prod-cache-next
-        envFrom:
-        - configMapRef:
-            name: prod-settings-next-t84bgbmfg7
-        - secretRef:
-            name: prod-keys-next-k4fg6ddf84
-        image: acme/shop-api:1
-        name: api
-        ports:
-        - containerPort: 80
-        resources:
-          limits:
-            cpu: "2"
+        - args:
+            - run
+            - serve
+          env:
+            - name: MODE
+              value: fast
+            - name: DB_ADDR
+              value: prod-db:80
+            - name: CACHE_HOST
+              value: prod-cache-next
+          envFrom:
+            - configMapRef:
+                name: prod-settings-next-t84bgbmfg7
+            - secretRef:
+                name: prod-keys-next-k4fg6ddf84
+          image: acme/shop-api:1
+          name: api
+          ports:
+            - containerPort: 80
+          resources:
+            limits:
+              cpu: "2"
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -152,8 +152,8 @@ spec:
         env: staging
     spec:
       containers:
-      - image: redis:7
-        name: cache
+        - image: redis:7
+          name: cache
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -180,8 +180,8 @@ spec:
         env: staging
     spec:
       containers:
-      - image: mysql
-        name: mysql
+        - image: mysql
+          name: mysql
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -195,9 +195,9 @@ metadata:
   namespace: shop
 spec:
   rules:
-  - http:
-      paths:
-      - backend:
-          service:
-            name: prod-api-next
-        path: /
+    - http:
+        paths:
+          - backend:
+              service:
+                name: prod-api-next
+            path: /

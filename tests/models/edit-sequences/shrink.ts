@@ -29,7 +29,7 @@ export function shrink(check: (orders: Orders) => Failure | null | undefined, st
         ? ({ ...step, by: mouse[step.do] ?? "inspector" } as Step)
         : step,
     );
-  for (let isSmaller = true; isSmaller; ) {
+  for (let isSmaller = true; isSmaller;) {
     const ids = orders[0].toSorted((a, b) => a.needs.length - b.needs.length).map(({ id }) => id);
     isSmaller = ids.filter((id) => attempt(without(id))).length > 0;
   }

@@ -62,7 +62,7 @@ function reachedNodes({ model, resolved, state }: CompiledDesign): ReadonlySet<n
   const visited = new Set(model.routines.filter(({ journey }) => isActive[journey]).map(({ node }) => node));
   const hasFailures = state.down.size + state.cutEdges.size + state.errorRatio.size > 0;
   const reached = new Set(visited);
-  for (let count = 0; count < reached.size; ) {
+  for (let count = 0; count < reached.size;) {
     count = reached.size;
     for (const { source, target, mode, condition, weight } of resolved.edges) {
       const isStandby = mode === "replication" || condition === "fallback" || weight === 0;

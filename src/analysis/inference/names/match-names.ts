@@ -15,7 +15,7 @@ const maxPhraseLength = 10;
 /** Splits words into the longest known phrases, last phrase first. */
 export function matchNames(words: readonly string[]): NameMatch[] {
   const matches: NameMatch[] = [];
-  for (let end = words.length; end > 0; ) {
+  for (let end = words.length; end > 0;) {
     let start = Math.max(0, end - maxPhraseLength);
     let match = matchPhrase(words.slice(start, end).join(""));
     // "Billing service worker" is a worker, because a browser's "service worker" must be the whole name.

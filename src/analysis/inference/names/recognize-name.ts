@@ -105,7 +105,7 @@ function spell(text: string): string {
 export function normalizeCase(text: string): string {
   const typed = text.split(" ");
   const phrases: string[] = [];
-  for (let start = 0; start < typed.length; ) {
+  for (let start = 0; start < typed.length;) {
     const { spelling, length } = spellPhraseAt(typed, start);
     phrases.push(spelling);
     start += length;

@@ -5,14 +5,7 @@ import { inSentence } from "#src/core/util/format.ts";
 import type { EstimateInput } from "./formula.ts";
 
 export type EstimateUnit =
-  | "per second"
-  | "bytes"
-  | "bits per second"
-  | "count"
-  | "ms"
-  | "minutes a year"
-  | "money a month"
-  | "ratio";
+  "per second" | "bytes" | "bits per second" | "count" | "ms" | "minutes a year" | "money a month" | "ratio";
 
 /** The design's value, for comparison with an estimate. */
 export interface DesignComparison {

@@ -129,7 +129,7 @@ function* climb(sizer: Sizer, today: Trial, finalLoad: number): Search<readonly 
   if (now.stuck.length > 0) return [{ before: drawn, start: now, end: now, misses: [] }];
   const stepGrowth = Math.max(minStepGrowth, finalLoad ** (1 / laterSteps));
   const stages: Stage[] = [];
-  for (let fit = yield* meetSlos(sizer, now); ; ) {
+  for (let fit = yield* meetSlos(sizer, now); ;) {
     const isFirst = stages.length === 0;
     // With the smallest increment, a change that's nearly due joins today's.
     const grown = yield* extend(sizer, fit, isFirst ? 1.1 : fit.trial.load * stepGrowth, finalLoad);
@@ -147,7 +147,7 @@ function* climb(sizer: Sizer, today: Trial, finalLoad: number): Search<readonly 
 function* extend(sizer: Sizer, start: Fit, minLoad: number, finalLoad: number): Search<Fit> {
   const snap = (load: number): number => (load * minStepGrowth >= finalLoad ? finalLoad : floorLoad(load));
   let load = snap(Math.max(minLoad, nextLimit(sizer, start, finalLoad)));
-  for (let fit = start; ; ) {
+  for (let fit = start; ;) {
     fit = yield* fitLoad(sizer, fit, load);
     const next = fit.stuck.length > 0 ? load : snap(nextLimit(sizer, fit, finalLoad));
     if (next <= load) return fit;

@@ -97,7 +97,7 @@ export function repairJson(input: string): RepairedJson {
 
   if (span.isFenced) extensions.add("a code fence");
   else if (span.start > 0) extensions.add("surrounding text");
-  for (let at = span.start; at < source.length; ) {
+  for (let at = span.start; at < source.length;) {
     const spaces = endOf(space, at);
     out.copy(at, spaces);
     const unicodeSpaceEnd = endOf(unicodeSpace, spaces);
@@ -120,7 +120,7 @@ export function repairJson(input: string): RepairedJson {
   }
 
   function afterTrivia(from: number): number {
-    for (let at = from; ; ) {
+    for (let at = from; ;) {
       const next = endOf(commentPattern, endOf(anySpace, at));
       if (next === at) return at;
       at = next;

@@ -18,7 +18,7 @@ export function missedKeyBuckets(keys: number, hitRatio: number): readonly Misse
   const weights = binomialWeights(keys, hitRatio);
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const buckets: MissedKeyBucket[] = [];
-  for (let min = 1; min <= keys; ) {
+  for (let min = 1; min <= keys;) {
     const max = min === keys ? keys : Math.min(keys - 1, Math.floor(min * (1 + relativeBucketWidth)));
     const bucketWeights = weights.slice(min - 1, max);
     const weight = bucketWeights.reduce((sum, value) => sum + value, 0);

@@ -25,7 +25,7 @@ export function zipfPopularity(keyCount: number, skew: number): readonly Popular
   const weighted: { readonly keys: number; readonly weight: number }[] = [];
   const single = Math.min(keyCount, exactRanks);
   for (let rank = 1; rank <= single; rank++) weighted.push({ keys: 1, weight: rank ** -skew });
-  for (let first = single + 1; first <= keyCount; ) {
+  for (let first = single + 1; first <= keyCount;) {
     const last = clamp(Math.floor(first * classRatio), first, keyCount);
     // Approximate the total popularity of ranks a to b by the integral from a − ½ to b + ½ (midpoint rule), with
     // relative error O(1/a²).

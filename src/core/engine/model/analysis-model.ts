@@ -91,13 +91,7 @@ export interface MultiKeyLookup {
 }
 
 export type RoutingPolicy =
-  | "round-robin"
-  | "random"
-  | "least-connections"
-  | "least-response-time"
-  | "power-of-two"
-  | "hash"
-  | "by-journey";
+  "round-robin" | "random" | "least-connections" | "least-response-time" | "power-of-two" | "hash" | "by-journey";
 
 /**
  * A random duration. `variability` is the coefficient of variation v: deterministic at 0, gamma with shape 1/v² below

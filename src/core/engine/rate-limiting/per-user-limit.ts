@@ -25,7 +25,7 @@ export function evaluatePerUserLimit(
   { users, skew, ratePerSecond }: Users,
 ): { readonly rejectedFraction: number; readonly usersOverLimit: number } {
   const groups: { readonly size: number; readonly weight: number }[] = [];
-  for (let counted = 0; counted < users; ) {
+  for (let counted = 0; counted < users;) {
     const size = skew === 0 ? users : clamp(Math.floor(counted * GROUP_WIDTH), 1, users - counted);
     groups.push({ size, weight: (counted + (size + 1) / 2) ** -skew });
     counted += size;

@@ -15,8 +15,7 @@ type TextElement = HTMLInputElement | HTMLTextAreaElement;
 
 /** Commits an input value. A handler that validates returns an error message, or null on success. */
 export type CommitHandler<Args extends readonly unknown[]> =
-  | ((...args: Args) => void)
-  | ((...args: Args) => string | null);
+  ((...args: Args) => void) | ((...args: Args) => string | null);
 
 interface TextEditingOptions {
   /** Identifies the field within its `FieldScope`. */

@@ -103,7 +103,7 @@ function createParser(file: SourceFile, fixedLine?: number) {
         nested(() => readTemplate(end, isQuoted, texts)),
       );
     };
-    for (let text = "", start = offset; ; ) {
+    for (let text = "", start = offset; ;) {
       const isEnd = sees(end) || sees(/%\{~?\s*(?:else|end)/y);
       const isText = !isEnd && !sees(/[$%]\{/y);
       if (text === "") start = offset;
@@ -172,7 +172,7 @@ function createParser(file: SourceFile, fixedLine?: number) {
       const operand = nested(() => readBinary(level));
       return sign === "!" ? call("!", operand) : call("*", literal(-1), operand);
     }
-    for (let left = readBinary(level + 1); ; ) {
+    for (let left = readBinary(level + 1); ;) {
       const operator = take(pattern, isMultiline);
       if (operator === undefined) return left;
       left = call(operator, left, readBinary(level + 1));
@@ -181,7 +181,7 @@ function createParser(file: SourceFile, fixedLine?: number) {
 
   /** An index after the older splat, ".*", applies to the whole list instead of each item. */
   function readAccessors(start: Expression, takesIndexes = true): Expression {
-    for (let target = start; ; ) {
+    for (let target = start; ;) {
       const token = take(takesIndexes ? /\.\*|\[ *\* *\]|\.(?!\.)|\[/y : /\.(?![.*])/y, isMultiline);
       if (token === undefined) return target;
       if (token === "[") target = call(".", target, readExpressionBefore(/\]/y));

@@ -3,14 +3,7 @@ import type { ImportWarning, SourceLocation } from "../../import/imported-graph.
 import { checkCount, checkDepth } from "../chart/chart.ts";
 
 export type ElementType =
-  | "person"
-  | "system"
-  | "container"
-  | "component"
-  | "custom"
-  | "deploymentNode"
-  | "infrastructure"
-  | "instance";
+  "person" | "system" | "container" | "component" | "custom" | "deploymentNode" | "infrastructure" | "instance";
 
 export interface Element {
   /** The path of names from the root, so JSON and DSL give the same keys. */

@@ -1,2 +1,2 @@
 services:
-  api: {cpus: 0.25}
+  api: { cpus: 0.25 }

@@ -1,2 +1,2 @@
 services:
-  api: {image: acme/api, scale: 2}
+  api: { image: acme/api, scale: 2 }

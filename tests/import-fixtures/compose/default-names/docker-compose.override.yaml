@@ -1,2 +1,2 @@
 services:
-  api: {cpus: 2}
+  api: { cpus: 2 }

@@ -1,2 +1,2 @@
 services:
-  api: {scale: 3}
+  api: { scale: 3 }

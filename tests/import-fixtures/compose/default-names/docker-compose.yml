@@ -1,2 +1,2 @@
 services:
-  legacy: {image: acme/legacy}
+  legacy: { image: acme/legacy }

@@ -1,3 +1,3 @@
 services:
   api:
-    deploy: {replicas: 8}
+    deploy: { replicas: 8 }

@@ -177,7 +177,7 @@ describe("trace arrivals", () => {
   const trace: ArrivalPattern = { type: "trace", timesMs: [0, 10, 10, 35], periodMs: 50 };
   const takeArrivals = (process: ArrivalProcess, count: number, factor: number): number[] => {
     const times: number[] = [];
-    for (let now = 0; times.length < count; ) {
+    for (let now = 0; times.length < count;) {
       now = process.next(now, factor);
       times.push(now);
     }

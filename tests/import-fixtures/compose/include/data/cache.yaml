@@ -1,2 +1,2 @@
 services:
-  cache: {image: redis}
+  cache: { image: redis }

@@ -1,4 +1,4 @@
 name: data
 include: [cache.yaml]
 services:
-  orders: {image: "${ENGINE}", cpus: 2}
+  orders: { image: "${ENGINE}", cpus: 2 }

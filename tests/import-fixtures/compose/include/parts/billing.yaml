@@ -1,2 +1,2 @@
 services:
-  billing: {image: acme/billing, scale: "${COUNT}", cpus: "${CPUS}", environment: [CACHE_HOST]}
+  billing: { image: acme/billing, scale: "${COUNT}", cpus: "${CPUS}", environment: [CACHE_HOST] }

@@ -1,2 +1,2 @@
 services:
-  reports: {image: acme/reports, scale: "${REPORTS}"}
+  reports: { image: acme/reports, scale: "${REPORTS}" }

@@ -1,4 +1,4 @@
 services:
-  api: {image: acme/api, scale: "${COUNT}", cpus: "${CPUS:-3}"}
-  orders: {image: postgres}
-  users: {image: mysql}
+  api: { image: acme/api, scale: "${COUNT}", cpus: "${CPUS:-3}" }
+  orders: { image: postgres }
+  users: { image: mysql }

@@ -1,10 +1,10 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: db, labels: {tier: data}}
+metadata: { name: db, labels: { tier: data } }
 spec:
-  selector: {matchLabels: {app: db}}
+  selector: { matchLabels: { app: db } }
   template:
-    metadata: {labels: {app: db}}
+    metadata: { labels: { app: db } }
     spec:
       containers:
         - name: db
@@ -12,5 +12,5 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: db}
-spec: {selector: {app: db}, ports: [{port: 80}]}
+metadata: { name: db }
+spec: { selector: { app: db }, ports: [{ port: 80 }] }

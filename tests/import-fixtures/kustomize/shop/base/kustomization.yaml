@@ -1,3 +1,3 @@
 resources: [api.yaml, db.yaml]
-configMapGenerator: [{name: settings, envs: [settings.properties]}]
-secretGenerator: [{name: keys, files: [signing=key.txt], literals: [OTHER=hunter2]}]
+configMapGenerator: [{ name: settings, envs: [settings.properties] }]
+secretGenerator: [{ name: keys, files: [signing=key.txt], literals: [OTHER=hunter2] }]

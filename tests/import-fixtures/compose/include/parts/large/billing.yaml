@@ -1,2 +1,2 @@
 services:
-  billing: {env_file: app.env}
+  billing: { env_file: app.env }

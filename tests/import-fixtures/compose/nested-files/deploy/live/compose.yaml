@@ -1,2 +1,2 @@
 services:
-  api: {env_file: api.env}
+  api: { env_file: api.env }

@@ -1,10 +1,10 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: cache, labels: {tier: data}}
+metadata: { name: cache, labels: { tier: data } }
 spec:
-  selector: {matchLabels: {app: cache}}
+  selector: { matchLabels: { app: cache } }
   template:
-    metadata: {labels: {app: cache}}
+    metadata: { labels: { app: cache } }
     spec:
       containers:
         - name: cache
@@ -12,5 +12,5 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: cache}
-spec: {selector: {app: cache}, ports: [{port: 80}]}
+metadata: { name: cache }
+spec: { selector: { app: cache }, ports: [{ port: 80 }] }

@@ -1,7 +1,7 @@
 bases: [../production]
 nameSuffix: -next
-commonLabels: {env: staging}
-configMapGenerator: [{name: settings, behavior: replace, literals: [LEVEL=debug]}]
+commonLabels: { env: staging }
+configMapGenerator: [{ name: settings, behavior: replace, literals: [LEVEL=debug] }]
 patchesStrategicMerge:
   - |
     apiVersion: autoscaling/v2
@@ -14,7 +14,7 @@ patchesStrategicMerge:
     metadata: {name: db}
     spec: {template: {spec: {containers: [{$patch: replace}, {name: mysql, image: mysql}]}}}
 patchesJson6902:
-  - target: {group: apps, version: v1, kind: Deployment, name: "a.*"}
+  - target: { group: apps, version: v1, kind: Deployment, name: "a.*" }
     patch: |
       - {op: test, path: /spec/replicas, value: 8}
       - {op: replace, path: /spec/replicas, value: 2}
