@@ -38,7 +38,7 @@ export function drawTile(x: number, y: number, size: number, drawn: DrawnCard, p
   const glyph = icons.get(iconKey(node.kind, card.name)) ?? "";
   return [
     `<g transform="translate(${num(x)} ${num(y)}) scale(${num(size / tileSize)})"${isFaded(card) ? ' opacity="0.5"' : ""}>`,
-    `<path d="${outline}" fill="${fill}"${line === null ? "" : ` stroke="${line}" stroke-opacity="0.8" stroke-width="1.2"`}/>`,
+    `<path d="${outline}" fill="${fill}"${line === null ? "" : ` stroke="${line}" stroke-width="1.2"`}/>`,
     rim === undefined ? "" : `<path d="${rim}" fill="none" stroke="${line ?? ink}" stroke-opacity="0.6"/>`,
     logo === null
       ? `<g transform="${corner} scale(${num(glyphSize / 24)})">${iconStrokes(glyph, ink)}</g>`
