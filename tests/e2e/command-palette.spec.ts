@@ -71,7 +71,7 @@ test("each menu has only the common actions, and a card has at most eight", asyn
 
   await page.getByRole("button", { name: "Menu", exact: true }).click();
   await expectMenu([
-    ...["Show all designs", "Import file", "Export image", "Present"],
+    ...["Show all designs", "Import file", "Export image", "Present", "Show components as icons"],
     ...["Show design settings", "New proposal", "Version history", "More tools", "Preferences"],
     ...["Manual", "System design guide", "Keyboard shortcuts"],
   ]);
