@@ -1,12 +1,17 @@
+import type { Position } from "#src/core/design/document.ts";
 import { centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
+import type { Polyline } from "#src/core/design/geometry/polyline.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { appendTo, ascending, maxOf } from "#src/core/util/collections.ts";
+import { rotate } from "#src/core/design/geometry/turn-box.ts";
+import type { Arrowhead } from "#src/core/design/style/exact-stroke.ts";
+import { appendTo, ascending, definedFields, maxOf } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import { asString } from "../../import/json-source.ts";
 import type { Shape, Stroke } from "../drawing/drawing.ts";
 import { findCheapest } from "../drawing/geometry.ts";
 import { sideAt } from "../drawing/rotation.ts";
 import { customDataOf, type Element } from "./parse-elements.ts";
+import { readLineStroke } from "./read-line-stroke.ts";
 import { readShape, readStroke, readTextStyle } from "./read-shape.ts";
 import { fontSizeOf, isHatched, readPaint, readStyle } from "./style-table.ts";
 
@@ -52,11 +57,30 @@ export function readIcon(key: string, pieces: readonly Element[]): Shape {
 function readArtwork(pieces: readonly Element[]): readonly Stroke[] {
   const isSolid = ({ fields }: Element): boolean => readPaint(fields).fillColor !== "none" && !isHatched(fields);
   const backIndex = pieces.findIndex(isSolid);
-  return pieces.map((piece, index) => {
+  return pieces.flatMap((piece, index) => {
     const back = index > backIndex ? pieces[backIndex] : undefined;
     const isOnSolid = back !== undefined && isHatched(piece.fields) && containsPoint(back.box, centerOf(piece.box));
-    return readStroke(isOnSolid ? { ...piece, fields: { ...piece.fields, backgroundColor: "transparent" } } : piece);
+    const shown = isOnSolid ? { ...piece, fields: { ...piece.fields, backgroundColor: "transparent" } } : piece;
+    const stroke = readStroke(shown);
+    return piece.type === "arrow" ? [stroke, ...traceHeads(piece, stroke)] : [stroke];
   });
+}
+
+/** Draws an arrow's heads as strokes. A head that's neither a triangle nor open is drawn as an open one. */
+function traceHeads(arrow: Element, stroke: Stroke): readonly Stroke[] {
+  const { start, end } = readLineStroke(arrow);
+  const trace = (side: string, head: Arrowhead | undefined, [tip, next]: Polyline): Stroke[] => {
+    if (head === undefined || tip === undefined || next === undefined) return [];
+    const angle = Math.atan2(next.y - tip.y, next.x - tip.x);
+    const corner = (offset: number): Position => rotate({ x: tip.x + head.length, y: tip.y + offset }, tip, angle);
+    const open = [corner(head.width / 2), tip, corner(-head.width / 2)];
+    const isTriangle = head.shape === "triangle";
+    const strokeColor = stroke.appearance?.strokeColor;
+    const fillColor = isTriangle && !head.hollow ? strokeColor : undefined;
+    const points = isTriangle ? [...open, corner(head.width / 2)] : open;
+    return [{ ...stroke, key: `${stroke.key}:${side}`, points, appearance: definedFields({ strokeColor, fillColor }) }];
+  };
+  return [...trace("start", start, stroke.points), ...trace("end", end, stroke.points.toReversed())];
 }
 
 /** Returns the pieces of each outermost group that is one icon, by the group's key. */

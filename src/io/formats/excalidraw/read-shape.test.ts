@@ -47,6 +47,14 @@ test("pins a sticker to the icon that would cover it", () => {
   expect(items.find(({ key }) => key === "e2")?.pieceOf).toBe("group:laptop");
 });
 
+test("keeps the head of an arrow inside an icon", () => {
+  const tile = { type: "rectangle", groupIds: ["tile"] };
+  const points = JSON.parse("[[0, 0], [60, 0]]");
+  const arrow = { type: "arrow", points, endArrowhead: "triangle", strokeColor: "#fa5252", groupIds: ["tile"] };
+  const strokes = itemsOf(read([tile, arrow])).filter((item) => item.type === "freehand");
+  expect(strokes.map(({ style }) => style.fillColor)).toEqual([undefined, undefined, "#fa5252"]);
+});
+
 test("doesn't cover an icon's solid fill with its hatching", () => {
   const tile = { type: "rectangle", backgroundColor: "#fa5252", groupIds: ["tile"] };
   const strokes = itemsOf(read([tile, { ...tile, fillStyle: "hachure" }])).filter((item) => item.type === "freehand");
