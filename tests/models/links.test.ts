@@ -112,6 +112,6 @@ test("an SVG has only the web links, and a raster image has none", () => {
 test("an HTML report links to web pages and to its views", async () => {
   const page = await writeHtml(buildReport(contextOf(linked)));
   expect(page).toContain('<a class="link" href="https://example.com/');
-  expect(page).toContain('<a class="link" href="#view-0" aria-label="Open view Data">');
+  expect(page).toContain('<a class="link" href="#view-0"><title>Open view Data</title>');
   expect(page).toContain('<span id="view-0">');
 });

@@ -63,8 +63,8 @@ function renderBlocks(blocks: Blocks): string {
  */
 function resolveAnchors(body: string): string {
   const anchors = new Set([...body.matchAll(/<span id="([\w-]+)">/g)].map(([, anchor]) => anchor));
-  const linked = body.replace(/(<a(?: class="link")?) data-to="([\w-]+)" data-name=/g, (match, start, anchor) =>
-    anchors.has(anchor) ? `${start} href="#${anchor}" aria-label=` : match,
+  const linked = body.replace(/(<a(?: class="link")?) data-to="([\w-]+)"/g, (match, start, anchor) =>
+    anchors.has(anchor) ? `${start} href="#${anchor}"` : match,
   );
   return withoutUnresolvedLinks(linked);
 }

@@ -28,7 +28,7 @@ function drawLink(icon: LinkIcon, anchors: ViewAnchors | undefined, palette: Dia
   if ("url" in target)
     return `<a class="link" href="${escapeXml(target.url)}" target="_blank" rel="noopener noreferrer">${content}</a>`;
   const anchor = anchors?.get(target.viewId);
-  return anchor === undefined ? "" : `<a class="link" data-to="${anchor}" data-name="${label}">${content}</a>`;
+  return anchor === undefined ? "" : `<a class="link" data-to="${anchor}">${content}</a>`;
 }
 
 // User text is escaped, so it can't match these patterns.

@@ -60,7 +60,7 @@ import { printedCard } from "./printed-card.ts";
 import { isSmallNote, shortenNote } from "./small-notes.ts";
 import { stackItems } from "./stack-items.ts";
 import { backdropOf, svgRoot } from "./svg-root.ts";
-import { boxAttributes, escapeXml, svgPill } from "./svg-text.ts";
+import { boxAttributes, svgPill } from "./svg-text.ts";
 import { drawOutsideCount, viewTitle } from "./view-labels.ts";
 
 const size = 12.5;
@@ -285,7 +285,7 @@ export function drawDiagram(
     ? changeMarks({ ...changed, groups, routes, obstacles: tagObstacles, decorationsOf, level }, backdrop)
     : { below: [], above: [], boxes: [] };
   const drawNode = (drawn: (typeof cards)[number]): string => {
-    const { box, node, card, severity, step, rows } = drawn;
+    const { box, node, severity, step, rows } = drawn;
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
     const cardOptions = { level: drawn.level, isSketch, keepsIcon: fitsColumn, severity, journeyRole, rows } as const;
     const textSide = scene.backdrops.get(node.id)?.textSide;
@@ -293,9 +293,8 @@ export function drawDiagram(
     const tag = decoration.tag && tagBox(box, decoration.tag, decoration);
     const cardSvg = drawCard(box, drawn, { ...cardOptions, textSide, tag, icon: drawn.icon }, palette);
     const anchor = isShape(node) ? undefined : options.anchors?.get(node.id);
-    const label = `${card.name} ${card.bar === null ? (tagAppearance(card)?.text ?? "") : card.status?.value}`.trim();
     return [
-      anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
+      anchor === undefined ? cardSvg : `<a data-to="${anchor}">${cardSvg}</a>`,
       step === undefined ? "" : drawStepBadge(box, step, palette),
     ].join("");
   };

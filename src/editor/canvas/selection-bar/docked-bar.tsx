@@ -59,12 +59,13 @@ function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
   const openSettings = () => showSettings(session, "nodes", node.id);
   const startY = useRef(0);
   const name = recordName(node);
+  const typeTitle = catalog.get(node.kind)?.title ?? "";
   return (
     <>
       <button
         type="button"
         className={styles["name"]}
-        aria-label={`Settings for ${name}`}
+        aria-label={`Settings for ${name}, ${typeTitle}`}
         onClick={openSettings}
         onPointerDown={({ clientY }) => {
           startY.current = clientY;
@@ -76,7 +77,7 @@ function NodeSummary({ node }: { readonly node: DesignNode }): ReactNode {
         <ComponentTile kind={node.kind} node={node} size={32} />
         <span>
           <strong>{name}</strong>
-          <small>{catalog.get(node.kind)?.title}</small>
+          <small>{typeTitle}</small>
         </span>
       </button>
       {hasMetrics ? <NodeMetrics node={node} /> : null}

@@ -13,9 +13,12 @@ export function SequenceToolbar(): ReactElement {
   return (
     <fieldset className={styles["toolbar"]} aria-label="Sequence actions">
       {buttons.map(({ id, label, keys }) => (
-        <ActionLabel key={id} id={id} aria-label={label} aria-keyshortcuts={keys}>
+        <ActionLabel key={id} id={id} aria-keyshortcuts={keys}>
           <span className={styles["caption"]}>
-            {label} <Kbd keys={keys} />
+            {label}
+            <span aria-hidden="true">
+              <Kbd keys={keys} />
+            </span>
           </span>
         </ActionLabel>
       ))}
