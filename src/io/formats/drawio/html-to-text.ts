@@ -45,6 +45,8 @@ export interface LabelLine {
   readonly fonts: readonly Font[];
   /** The number of empty lines above. */
   readonly gap: number;
+  /** True for a table's row of headings, which is bold without being a paragraph. */
+  readonly isHeader?: boolean;
 }
 
 export const defaultFont: Font = {
@@ -99,7 +101,7 @@ export function readHtmlLabel(html: string, baseFont: Font): Label {
   const root = toElement("", baseFont);
   const open: LabelElement[] = [];
   const itemCounts = new Map<LabelElement, number>();
-  const lines: { text: string; fonts: Font[]; gap: number }[] = [];
+  const lines: { text: string; fonts: Font[]; gap: number; isHeader?: boolean }[] = [];
   let breaks = 0;
   let prefix = "";
   const tokens = html.matchAll(/<(\/?)([a-z]\w{0,20})\b([^<>]*)>|\n|[^<\n]+|</gi);
@@ -126,6 +128,7 @@ export function readHtmlLabel(html: string, baseFont: Font): Label {
       if (line !== lines.at(-1)) lines.push(line);
       line.text += prefix + words;
       if (!isBlank) line.fonts.push(font);
+      if (open.some((element) => element.tag === "th")) line.isHeader = true;
       breaks = 0;
       prefix = "";
     }
@@ -229,7 +232,8 @@ const isSameFont = (first: Font | undefined, second: Font | undefined): boolean 
 export function toParagraphs(lines: readonly LabelLine[]): string {
   const pieces = lines.map(({ text, gap, fonts: [font] }, index) => {
     const before = lines[index - 1]?.fonts[0];
-    const isContinued = gap === 0 && isSameFont(font, before) && isDecorated(font) === isDecorated(before);
+    const isAlike = isSameFont(font, before) && isDecorated(font) === isDecorated(before);
+    const isContinued = gap === 0 && (isAlike || lines[index - 1]?.isHeader === true);
     return (isContinued ? "\n" : "\n\n") + text;
   });
   return pieces.join("").trim();
