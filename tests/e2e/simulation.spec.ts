@@ -160,12 +160,12 @@ test("a scenario plays accessibly, and can be edited on its timeline", async ({ 
     await scenarioPanel.getByRole("combobox", { name: "Effect" }).selectOption("zone-down");
     await setField(scenarioPanel, "Start", "15");
     await expect(scenarioPanel.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
-    const bar = scenarioPanel.getByRole("button", { name: /is down, at 15\ss/u });
+    const bar = scenarioPanel.getByRole("button", { name: / down, at 15\ss/u });
     await bar.focus();
     await page.keyboard.press("ArrowRight");
-    await expect(scenarioPanel.getByRole("button", { name: /is down, at 16\ss/u })).toBeVisible();
+    await expect(scenarioPanel.getByRole("button", { name: / down, at 16\ss/u })).toBeVisible();
     await page.getByRole("button", { name: /^Undo: Change Black Friday/ }).click();
-    await expect(scenarioPanel.getByRole("button", { name: /is down, at (?!16)\d+\ss/u })).toBeVisible();
+    await expect(scenarioPanel.getByRole("button", { name: / down, at (?!16)\d+\ss/u })).toBeVisible();
     await expect(savedIndicator(page)).toBeVisible();
 
     await page.reload();
@@ -193,7 +193,7 @@ test("a scenario plays accessibly, and can be edited on its timeline", async ({ 
     await newScenario(page);
     await setField(scenarioPanel, "Start", "10");
     await setField(scenarioPanel, "Duration", "10");
-    const bar = scenarioPanel.getByRole("button", { name: /is down, at/ });
+    const bar = scenarioPanel.getByRole("button", { name: / down, at/ });
     await expect(bar).toHaveAccessibleName(/at 10\ss, for 10\ss/u);
     await dragBy(page, bar, 0.5, 60);
     await expect(bar).toHaveAccessibleName(/at (?!10)\d+\ss, for 10\ss/u);

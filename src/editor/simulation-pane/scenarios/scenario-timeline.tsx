@@ -110,7 +110,8 @@ export function ScenarioTimeline({
               key={bar.index}
               bar={bar}
               text={formatEffectLabel(design, effect)}
-              label={`${describeEffect(design, effect)}, ${formatEffectTiming(effect)}`}
+              timing={formatEffectTiming(effect)}
+              description={describeEffect(design, effect)}
               isSelected={bar.index === selectedIndex}
               isMovable={onChange !== undefined}
               onSelect={() => {
@@ -140,7 +141,8 @@ export function ScenarioTimeline({
 interface BarProps {
   readonly bar: TimelineBar;
   readonly text: string;
-  readonly label: string;
+  readonly timing: string;
+  readonly description: string;
   readonly isSelected: boolean;
   readonly isMovable: boolean;
   readonly onSelect: () => void;
@@ -151,7 +153,7 @@ interface BarProps {
 }
 
 function Bar(props: BarProps) {
-  const { bar, text, label, isSelected, isMovable } = props;
+  const { bar, text, timing, description, isSelected, isMovable } = props;
   return (
     <button
       type="button"
@@ -162,9 +164,9 @@ function Bar(props: BarProps) {
         isMovable && styles["movable"],
       )}
       style={{ left: `${bar.start * 100}%`, width: `${(bar.end - bar.start) * 100}%`, top: bar.lane * 26 + 3 }}
-      aria-label={label}
+      aria-label={`${text}, ${timing}`}
       aria-pressed={isSelected}
-      title={label}
+      title={`${description}, ${timing}`}
       onClick={props.onSelect}
       onPointerDown={(event) => props.onPointerDown(event, "whole")}
       onPointerMove={props.onPointerMove}
