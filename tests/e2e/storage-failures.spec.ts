@@ -19,17 +19,21 @@ test("if storage is full, the editor warns about unsaved edits, preserves saved 
   const session = await context.newCDPSession(page);
   // The quota override needs an origin with a trailing slash. The browser rechecks the quota only when space runs low.
   const origin = new URL("/", baseURL).href;
-  await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 80_000 });
+  await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 320_000 });
   await openTemplate(page);
+  await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
   let edits = 0;
   await expect
-    .poll(async () => {
-      const state = await page.getByRole("status").first().innerText();
-      if (state === "Not saved") return state;
-      edits += 1;
-      await renameDesign(page, `Edit ${edits}`);
-      return state;
-    })
+    .poll(
+      async () => {
+        const state = await page.getByRole("status").first().innerText();
+        if (state === "Not saved") return state;
+        edits += 1;
+        await renameDesign(page, `Edit ${edits}`);
+        return state;
+      },
+      { intervals: [250], timeout: 45_000 },
+    )
     .toBe("Not saved");
   const banner = page.getByRole("alert").filter({ hasText: "Your latest edits aren't saved" });
   await expect(banner).toContainText("Browser storage is full");
