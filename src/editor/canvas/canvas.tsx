@@ -10,11 +10,13 @@ import {
   useRef,
   useState,
 } from "react";
+import { useStore } from "zustand";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Announcer } from "./announcer.tsx";
 import { ArrangeMenu } from "./arrange/arrange-menu.tsx";
@@ -34,6 +36,7 @@ import { InkHost } from "./ink/ink-host.tsx";
 import { useClipboardKeys } from "./insert/clipboard.ts";
 import { EmptyHint } from "./insert/empty-hint.tsx";
 import { PlacementPreview } from "./insert/placement-preview.tsx";
+import { isImportedDrawing } from "./is-imported-drawing.ts";
 import { useJourneyActions } from "./journey/use-journey-actions.ts";
 import { useCanvasActions } from "./keyboard/canvas-actions.ts";
 import { useCanvasKeys, useSpaceHeld } from "./keyboard/canvas-keys.ts";
@@ -99,6 +102,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   useLayoutView(tools);
   useCanvasActions(tools);
   useJourneyActions(session);
+  const isDrawing = useStore(canvas, ({ groups }) => isImportedDrawing(groups.design));
   const isSequenceOpen = useUi(isSequenceOpenSlice);
   // The hidden diagram stays mounted to preserve its viewport, but takes no input.
   const inputFrame = isSequenceOpen ? null : frame;
@@ -113,7 +117,11 @@ function CanvasContent({ Overlay }: CanvasProps) {
   usePinchZoom(tools, inputFrame);
   return (
     <CanvasContext value={tools}>
-      <section ref={setFrame} className={styles["frame"]} aria-label="Canvas">
+      <section
+        ref={setFrame}
+        className={classNames(styles["frame"], isDrawing && styles["drawing"])}
+        aria-label="Canvas"
+      >
         <div className={styles["diagram"]} inert={isSequenceOpen}>
           <ScreenReaderOutline />
           <KeepsIconsContext value={keepsIcons}>
