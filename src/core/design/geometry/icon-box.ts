@@ -65,7 +65,8 @@ export function placeIcon(node: DesignNode): Box {
   const available = height - 2 * nameGap;
   const rest = available - descriptionHeightAt(description, width);
   const fitted = Math.min(width - 2 * nameGap, Math.max(available / 4, 0.58 * rest, rest - maxNameHeight));
-  const side = nameSide === undefined ? Math.round(fitted) : Math.min(width, height);
+  // An even side keeps the centered icon on whole pixels.
+  const side = nameSide === undefined ? 2 * Math.round(fitted / 2) : Math.min(width, height);
   const y = nameSide === undefined ? nameGap : (height - side) / 2;
   return { x: (width - side) / 2, y, width: side, height: side };
 }
