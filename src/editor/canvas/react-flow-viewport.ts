@@ -246,7 +246,7 @@ export function useOnAreaDrag(listener: AreaDragListener): void {
   useLayoutEffect(() => {
     let onMove: ((area: Box) => void) | undefined;
     return selectionStore.subscribe(({ userSelectionRect: rect }, before) => {
-      // A press sets an empty area, which only a drag changes.
+      // The pointer going down sets an empty area, which only a drag changes.
       if (rect === null || before.userSelectionRect === null) return;
       const { userSelectionActive, multiSelectionActive } = optionsStore.getState();
       if (!userSelectionActive) onMove = listener(multiSelectionActive);

@@ -36,10 +36,8 @@ export const arithmetic: Readonly<Record<string, (...operands: bigint[]) => bigi
   abs: (a) => (a < 0 ? -a : a),
   ceil: (a) => -(-a & -unit),
   floor: (a) => a & -unit,
-  // biome-ignore-start lint/complexity/useMathMinMax: `Math` rejects a bigint.
   max: (...all) => all.reduce((a, b) => (a > b ? a : b)),
   min: (...all) => all.reduce((a, b) => (a < b ? a : b)),
-  // biome-ignore-end lint/complexity/useMathMinMax: See above.
 };
 
 /** Throws if the result is infinite or out of range. */
