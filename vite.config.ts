@@ -9,6 +9,7 @@ import { kernelBinary } from "./scripts/vite-plugins/kernel.mjs";
 import { licenseNotices } from "./scripts/vite-plugins/license-notices.mjs";
 import { listLogoTerms, logoArtwork } from "./scripts/vite-plugins/logos.mjs";
 import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
+import { omitSymbolFont } from "./scripts/vite-plugins/omit-symbol-font.mjs";
 import { preloadLists } from "./scripts/vite-plugins/preload-lists.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
 import { startupChunks } from "./scripts/vite-plugins/startup-chunks.mjs";
@@ -74,6 +75,7 @@ export default defineConfig({
     licenses.write,
     templateThumbnails(),
     unpackedFonts(),
+    omitSymbolFont(),
     startupChunks(),
     preloadLists(),
     compileHints(),

@@ -32,7 +32,10 @@ function toModule(/** @type {Buffer} */ font) {
 }
 
 function toWoffModule(/** @type {Buffer} */ font) {
-  const woff = Buffer.from(writeWoff(readTables(font)));
+  const tables = readTables(font);
+  // The subsetter doesn't use kerning or alternate glyphs.
+  for (const tag of ["GDEF", "GPOS", "GSUB", "STAT"]) tables.delete(tag);
+  const woff = Buffer.from(writeWoff(tables));
   return `export default "data:font/woff;base64,${woff.toString("base64")}";`;
 }
 

@@ -10,7 +10,6 @@ const files = {
     () => import("@fontsource/inter/files/inter-cyrillic-ext-400-normal.woff2?inline"),
     () => import("@fontsource/inter/files/inter-greek-ext-400-normal.woff2?inline"),
     () => import("@fontsource/inter/files/inter-vietnamese-400-normal.woff2?inline"),
-    () => import("@fontsource/inter/files/inter-extra-400-normal.woff2?inline"),
   ],
   600: [
     () => import("@fontsource/inter/files/inter-latin-600-normal.woff2?inline"),
@@ -20,7 +19,6 @@ const files = {
     () => import("@fontsource/inter/files/inter-cyrillic-ext-600-normal.woff2?inline"),
     () => import("@fontsource/inter/files/inter-greek-ext-600-normal.woff2?inline"),
     () => import("@fontsource/inter/files/inter-vietnamese-600-normal.woff2?inline"),
-    () => import("@fontsource/inter/files/inter-extra-600-normal.woff2?inline"),
   ],
 } as const;
 
