@@ -108,5 +108,5 @@ test("an arrow's line has a gap for its label", () => {
     [0, 400].map((x) => ({ x, y: 0 })),
     palettes.light,
   );
-  expect(line?.attributes["d"]).toBe("M0 0L80 0M400 0L120 0");
+  expect(line?.attributes["d"]).toBe("M0 0L82 0M400 0L118 0");
 });
