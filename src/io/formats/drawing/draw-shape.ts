@@ -33,8 +33,8 @@ export function drawShape(shape: Shape, isGroup = false): DrawnShape {
   const whole = appearanceOf(shape);
   const { key, text, style } = whole;
   const strokes = strokesOf(shape).map(drawStroke);
-  const parts = (shape.parts ?? []).flatMap((part) => {
-    const drawn = drawShape(part);
+  const parts = (shape.parts ?? []).flatMap((inset) => {
+    const drawn = drawShape(inset);
     const isBlank = drawn.appearance.type === "text" && drawn.appearance.text === "";
     return isBlank ? drawn.extras : [drawn.appearance, ...drawn.extras];
   });

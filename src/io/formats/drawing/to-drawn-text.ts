@@ -41,7 +41,7 @@ export function drawnTextField(
   const isTooLong = text.length > limits.textFieldLength || Math.max(runs.length, fills.length) > limits.textPieces;
   if (fontSize === undefined || runs.length === 0 || isTooLong) return {};
   const toEms = (length: number, min = 0): number => Math.round(100 * clamp(length / fontSize, min, maxEms)) / 100 || 0;
-  const place = ({ x, y, width, color }: TextRun | TextFill) => ({
+  const positionOf = ({ x, y, width, color }: TextRun | TextFill) => ({
     x: toEms(x - letters.x, -maxEms),
     y: toEms(y - letters.y, -maxEms),
     width: toEms(width),
@@ -49,7 +49,7 @@ export function drawnTextField(
   });
   const toRun = (run: TextRun): TextRun => ({
     length: run.length,
-    ...place(run),
+    ...positionOf(run),
     ...(run.size !== undefined && run.size !== fontSize && { size: Math.min(maxSize, toEms(run.size)) }),
     ...(run.bold && { bold: true }),
     ...(run.italic && { italic: true }),
@@ -60,7 +60,7 @@ export function drawnTextField(
     width: toEms(letters.width),
     height: toEms(letters.height),
     runs: runs.map(toRun),
-    ...(fills.length > 0 && { fills: fills.map((fill) => ({ ...place(fill), height: toEms(fill.height) })) }),
+    ...(fills.length > 0 && { fills: fills.map((fill) => ({ ...positionOf(fill), height: toEms(fill.height) })) }),
   };
   return { drawnText };
 }

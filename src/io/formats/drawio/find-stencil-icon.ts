@@ -2,7 +2,7 @@ import awsResources from "../../logos/aws-resources.json" with { type: "json" };
 import { findIconId, iconSetOf } from "../../logos/find-icon-id.ts";
 import { everydayTitles } from "../../logos/icon-vocabulary.ts";
 import { findGlyph } from "./glyphs.ts";
-import { findIconWords, libraryOf, sourceOf, stencilNameOf } from "./icon-words.ts";
+import { findIconName, libraryOf, sourceOf, stencilNameOf } from "./icon-words.ts";
 import type { CellStyle } from "./style-table.ts";
 
 /** Stencils whose names would find another icon or none. */
@@ -50,22 +50,23 @@ const iconsByStencil: ReadonlyMap<string, string> = new Map([
 export const isLinkedImage = (style: CellStyle): boolean => /^(?:https?:)?\/\//i.test(style.get("image") ?? "");
 
 /** Words of file names that are also a logo's title. */
-const fileWords = /^(?:icons?|logos?|images?|img|png|svg|thumb|color|full|small|large|light|dark|original|plain|\d+)$/;
+const genericTokens =
+  /^(?:icons?|logos?|images?|img|png|svg|thumb|color|full|small|large|light|dark|original|plain|\d+)$/;
 
-/** Returns the logo that the last two parts of a URL's path name. The host is usually only where the file is. */
+/** Returns the logo that the last two segments of a URL's path name. The host is usually only where the file is. */
 function findLinkedLogo(url: string): string | undefined {
   const path = url
     .slice(0, 2000)
     .replace(/[?#].*/, "")
     .split("/")
     .slice(3);
-  for (const part of path.slice(-2).reverse()) {
+  for (const segment of path.slice(-2).reverse()) {
     const tokens =
-      part
+      segment
         .replace(/\.\w+$|%[\da-f]{2}/gi, " ")
         .toLowerCase()
         .match(/[a-z\d]+/g) ?? [];
-    const words = tokens.filter((word) => word.length > 1 && !fileWords.test(word));
+    const words = tokens.filter((word) => word.length > 1 && !genericTokens.test(word));
     const distinct = words.filter((word) => !everydayTitles.has(word));
     const id = findIconId(words.join(" ")) ?? findIconId(distinct.join(" "), "tech");
     if (id !== null) return id;
@@ -102,7 +103,7 @@ export function findStencilIcon(style: CellStyle): string | undefined {
   const fileName = source.replace(/\.(?:svg|png)$/, "").replace(/^.*[./]/, "");
   const library = libraryOf(style);
   const listed = findListedIcon(library, fileName);
-  const words = findIconWords(style);
+  const words = findIconName(style);
   if (listed !== undefined || words === undefined) return listed;
 
   const set = (["aws", "azure", "gcp"] as const).find((each) => each === library);

@@ -1,4 +1,14 @@
-import { type Contour, closed, type Figure, fitFigure, open, oval, radial, rect, solid } from "./trace-figure.ts";
+import {
+  type Contour,
+  closed,
+  fitPictogram,
+  open,
+  oval,
+  type Pictogram,
+  radial,
+  rect,
+  solid,
+} from "./trace-pictogram.ts";
 
 const unitBox = { x: 0, y: 0, width: 100, height: 100 };
 const disk = oval(0, 0, 100, 100);
@@ -6,8 +16,8 @@ const tile = rect(0, 0, 100, 100, 8);
 
 const rule = (left: number, right: number, y: number): Contour => open([left, y], [right, y]);
 
-const person: Figure = [closed([5, 100], [5, 35, 95, 35, 95, 100]), oval(27, 0, 46, 48)];
-const cube: Figure = [
+const person: Pictogram = [closed([5, 100], [5, 35, 95, 35, 95, 100]), oval(27, 0, 46, 48)];
+const cube: Pictogram = [
   closed([50, 0], [100, 25], [100, 75], [50, 100], [0, 75], [0, 25]),
   open([0, 25], [50, 50], [50, 100], [50, 50], [100, 25]),
 ];
@@ -19,8 +29,8 @@ const cube: Figure = [
 export const glyphs = {
   person,
   people: [
-    ...fitFigure(person, { x: 42, y: 0, width: 58, height: 82 }),
-    ...fitFigure(person, { x: 0, y: 10, width: 66, height: 90 }),
+    ...fitPictogram(person, { x: 42, y: 0, width: 58, height: 82 }),
+    ...fitPictogram(person, { x: 0, y: 10, width: 66, height: 90 }),
   ],
   laptop: [rect(10, 0, 80, 82, 5), solid(rect(18, 11, 64, 60)), rect(0, 82, 100, 18, 4)],
   desktop: [rect(40, 70, 20, 22), rect(24, 90, 52, 10), rect(0, 0, 100, 74, 5), solid(rect(9, 10, 82, 52))],
@@ -96,7 +106,7 @@ export const glyphs = {
   pin: [closed([50, 100], [-35, -32, 135, -32, 50, 100]), solid(oval(41, 22, 18, 18))],
   image: [tile, open([10, 82], [38, 46], [58, 68], [70, 56], [90, 82]), solid(oval(64, 18, 16, 16))],
   cube,
-} as const satisfies Readonly<Record<string, Figure>>;
+} as const satisfies Readonly<Record<string, Pictogram>>;
 
 /** The words that name each glyph. The first match wins, so "mail server" is a server. */
 const wordsByGlyph: Readonly<Partial<Record<keyof typeof glyphs, string>>> = {
@@ -141,8 +151,8 @@ const patterns = Object.entries(wordsByGlyph).map(([name, words]) => ({
   whole: new RegExp(`^(?:${words})s?$`, "i"),
 }));
 
-/** Returns the glyph that a text names, with all its words or with any of them. */
-export function findGlyph(text: string, match: "whole" | "anywhere"): Figure | undefined {
+/** Returns the glyph that a text names, as a whole or anywhere in it. */
+export function findGlyph(text: string, match: "whole" | "anywhere"): Pictogram | undefined {
   return patterns.find((pattern) => pattern[match].test(text))?.glyph;
 }
 

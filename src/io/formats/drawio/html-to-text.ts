@@ -159,7 +159,7 @@ function parseProperties(attributes: string): Properties {
   for (const [, name = "", quoted, other, bare] of attributes.matchAll(/\s([\w-]+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g))
     properties.set(name.toLowerCase(), decodeEntities(quoted ?? other ?? bare ?? ""));
   for (const declaration of properties.get("style")?.split(";") ?? []) {
-    const [name = "", value = ""] = declaration.split(":", 2).map((part) => part.trim());
+    const [name = "", value = ""] = declaration.split(":", 2).map((half) => half.trim());
     if (value !== "" && value !== "inherit") properties.set(name.toLowerCase(), value);
   }
   return properties;

@@ -113,7 +113,7 @@ export function stencilNameOf(style: CellStyle): string {
 }
 
 /** Returns the words for what a cell's style depicts, or undefined for a plain shape or an embedded image. */
-export function findIconWords(style: CellStyle): string | undefined {
+export function findIconName(style: CellStyle): string | undefined {
   const shape = style.get("shape") ?? style.get("") ?? "";
   const source = sourceOf(style);
   const id = stencilNameOf(style);

@@ -56,7 +56,7 @@ const breakPattern = new RegExp(
 );
 
 /** Collapses white space, and groups the texts into words, which can change their font but can't break. */
-function toWords(texts: readonly LabelText[]): LabelText[][] {
+function splitAtBreaks(texts: readonly LabelText[]): LabelText[][] {
   const words: LabelText[][] = [];
   let isAfterSpace = true;
   for (const piece of texts) {
@@ -64,9 +64,9 @@ function toWords(texts: readonly LabelText[]): LabelText[][] {
     const collapsed = spaced.replace(/[ \t\r]+/g, " ");
     const text: string = isAfterSpace ? collapsed.replace(/^ /, "") : collapsed;
     if (text === "") continue;
-    for (const [index, part] of (piece.font.canWrap ? text.split(breakPattern) : [text]).entries()) {
+    for (const [index, segment] of (piece.font.canWrap ? text.split(breakPattern) : [text]).entries()) {
       if (index > 0 || words.length === 0 || (isAfterSpace && piece.font.canWrap)) words.push([]);
-      words.at(-1)?.push({ ...piece, text: part });
+      words.at(-1)?.push({ ...piece, text: segment });
     }
     isAfterSpace = text.endsWith(" ");
   }
@@ -82,7 +82,7 @@ function withoutLastSpace(texts: readonly LabelText[]): readonly LabelText[] {
 export function layOutLines(sheet: Sheet, texts: readonly LabelText[], column: Column, breakFont?: Font): void {
   let line: LabelText[] = [];
   let width = 0;
-  for (const word of toWords(texts)) {
+  for (const word of splitAtBreaks(texts)) {
     if (width > 0 && width + totalWidth(withoutLastSpace(word)) > column.width + 0.01) {
       addLine(sheet, line, column);
       sheet.isWrapped = true;
@@ -126,7 +126,7 @@ function addLine(sheet: Sheet, texts: readonly LabelText[], column: Column): voi
 function addText({ runs, fills }: Sheet, { text, font }: LabelText, x: number, y: number): void {
   const { size, color = "#000000", isBold: bold, isItalic: italic, background } = font;
   const style = { y, size, color, bold, italic, monospace: isMonospace(font) };
-  for (const run of splitRuns(text, x, (part) => widthOf(part, font))) runs.push({ ...run, ...style });
+  for (const run of splitRuns(text, x, (segment) => widthOf(segment, font))) runs.push({ ...run, ...style });
   if (text.trim() === "") return;
   const width = widthOf(text, font);
   const rule = { x, width, height: size / 14, color };

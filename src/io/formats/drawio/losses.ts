@@ -6,7 +6,7 @@ import { isTilted } from "../drawing/rotation.ts";
 import { isLinkedImage } from "./find-stencil-icon.ts";
 import type { Font } from "./html-to-text.ts";
 import type { Cell } from "./parse-cells.ts";
-import { findFigure } from "./shape-figures.ts";
+import { findPictogram } from "./shape-pictograms.ts";
 import { directionOf, opacityOf, outlineOf, rotationOf } from "./style-table.ts";
 
 interface ShownCell {
@@ -84,7 +84,7 @@ export const losses: readonly Loss<ShownCell>[] = [
 /** Other fonts look like Plimsoll's. */
 const distinctFamilies = /times|georgia|garamond|comic|architects|hand|^serif/i;
 
-const isTraced = ({ style }: Cell): boolean => findFigure(style, "body") !== undefined;
+const isTraced = ({ style }: Cell): boolean => findPictogram(style, "body") !== undefined;
 
 function isKnown(cell: Cell, { iconId, image, appearance, parts }: Shape): boolean {
   return (iconId ?? image ?? parts?.[0]?.iconId) !== undefined || appearance?.shape === "person" || isTraced(cell);
@@ -95,7 +95,7 @@ const isImage = ({ shape, style }: Cell): boolean => style.has("image") || shape
 const isSymbol = (marker = ""): boolean => /^(?:ER(?:mand|zero|oneTo)|cross|box|circlePlus|halfCircle)/.test(marker);
 
 function isSimplified(cell: Cell, { form }: Shape): boolean {
-  const isDrawn = isTraced(cell) || (outlineOf(cell.style) ?? findFigure(cell.style, "details")) !== undefined;
+  const isDrawn = isTraced(cell) || (outlineOf(cell.style) ?? findPictogram(cell.style, "details")) !== undefined;
   return (form === "box" || form === "note") && cell.record === undefined && !isDrawn;
 }
 

@@ -138,7 +138,7 @@ function labelAreaOf(cell: Cell, box: Box): Box {
   return { x: x + side, y: y + top, width: width - 2 * side, height };
 }
 
-/** Some shapes keep their label clear of a part, such as a person's head or a cylinder's lid. */
+/** Some shapes keep their label clear of a detail, such as a head or a lid. */
 function marginsOf({ shape, style }: Cell, { width, height }: Box): Partial<Record<"top" | "bottom" | "side", number>> {
   const sizeOr = (fallback: number): number => toCoordinate(style.get("size") ?? fallback);
   if (shape === "mxgraph.c4.person2") return { top: 0.8 * Math.min(0.45 * width, 0.45 * height) };

@@ -8,9 +8,9 @@ import { findStencilIcon, isLinkedImage } from "./find-stencil-icon.ts";
 import { badges, findGlyph, glyphs } from "./glyphs.ts";
 import { stencilNameOf } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
-import { findFigure } from "./shape-figures.ts";
+import { findPictogram } from "./shape-pictograms.ts";
 import { outlineOf, rotationOf } from "./style-table.ts";
-import { type Figure, fitFigure, placeFigure, rect, traceFigure } from "./trace-figure.ts";
+import { fitPictogram, type Pictogram, placePictogram, rect, tracePictogram } from "./trace-pictogram.ts";
 
 type Artwork = Pick<Shape, "iconId" | "artwork" | "parts">;
 
@@ -36,16 +36,16 @@ export function readArtwork(cell: Cell, stored: Box, shape: Shape): Artwork {
   if (form === "frame" && style.has("grIcon")) return readGroupIcon(cell, shape, iconId);
   if (cell.shape.endsWith(".productIcon")) return readProductIcon(cell, shape, iconId);
 
-  const trace = (part: "body" | "details"): readonly Stroke[] | undefined => {
-    const draw = findFigure(style, part);
-    return draw && traceFigure(key, placeFigure(draw, stored, style), appearance);
+  const trace = (layer: "body" | "details"): readonly Stroke[] | undefined => {
+    const draw = findPictogram(style, layer);
+    return draw && tracePictogram(key, placePictogram(draw, stored, style), appearance);
   };
   const hasOutline = !style.has("image") && outlineOf(style) !== undefined;
   const isTiltedBox = form === "box" && !shape.isInvisible && isTilted(rotationOf(style));
   const body = hasOutline && !isTiltedBox ? undefined : trace("body");
   if (body !== undefined) return { artwork: body };
   const details = trace("details");
-  if (details !== undefined) return { parts: [partOf(shape, { artwork: details })] };
+  if (details !== undefined) return { parts: [insetOf(shape, { artwork: details })] };
   if (hasOutline) return { iconId: iconId ?? findLabelIcon(shape) };
   return iconId === undefined ? findStandIn(cell, shape) : { iconId };
 }
@@ -66,12 +66,12 @@ function readLabelImage(cell: Cell, shape: Shape, iconId: string | undefined): A
   const area = expandBox(shape.box, -imageMargin);
   const x = area.x + (alignments.get(style.get("imageAlign")) ?? 0) * (area.width - width);
   const y = area.y + (alignments.get(style.get("imageVerticalAlign")) ?? 0.5) * (area.height - height);
-  const part = partOf(shape, { box: { x, y, width, height }, iconId });
+  const inset = insetOf(shape, { box: { x, y, width, height }, iconId });
   const needsStandIn = iconId === undefined && !isEmbedded(cell);
-  return { parts: [needsStandIn ? { ...part, ...findStandIn(cell, { ...part, labelSide: "right" }) } : part] };
+  return { parts: [needsStandIn ? { ...inset, ...findStandIn(cell, { ...inset, labelSide: "right" }) } : inset] };
 }
 
-function partOf({ key, line, box, fontSize }: Shape, fields: Partial<Shape>): Shape {
+function insetOf({ key, line, box, fontSize }: Shape, fields: Partial<Shape>): Shape {
   return { key: `${key}:details`, line, label: "", form: "icon", box, fontSize, ...fields };
 }
 
@@ -80,19 +80,19 @@ function readGroupIcon(cell: Cell, shape: Shape, iconId: string | undefined): Ar
   if (iconId !== undefined && !isCentered) return { iconId };
   const corner = cornerIconBoxOf(shape.box);
   const box = isCentered ? { ...corner, x: centerOf(shape.box).x - corner.width / 2 } : corner;
-  if (iconId !== undefined) return { parts: [partOf(shape, { box, iconId })] };
+  if (iconId !== undefined) return { parts: [insetOf(shape, { box, iconId })] };
   const glyph = findGlyph(stencilNameOf(cell.style), "anywhere") ?? glyphs.cube;
   const artwork = traceGlyph(cell, glyph, box, { fillColor: shape.appearance?.strokeColor ?? white });
-  return { parts: [partOf(shape, { artwork })] };
+  return { parts: [insetOf(shape, { artwork })] };
 }
 
 /** An AWS product icon is a card in the color of its border, with a square icon above its label. */
 function readProductIcon(cell: Cell, shape: Shape, iconId: string | undefined): Artwork {
   const { x, y, width, height } = shape.box;
   const paint = { fillColor: shape.appearance?.strokeColor ?? white, strokeColor: "none" };
-  const icon = partOf(shape, { box: { x, y, width, height: Math.min(width, height) }, iconId });
+  const icon = insetOf(shape, { box: { x, y, width, height: Math.min(width, height) }, iconId });
   const standIn = iconId === undefined && findStandIn(cell, { ...shape, box: icon.box, labelSide: "bottom" });
-  return { artwork: traceFigure(cell.key, [rect(x, y, width, height)], paint), parts: [{ ...icon, ...standIn }] };
+  return { artwork: tracePictogram(cell.key, [rect(x, y, width, height)], paint), parts: [{ ...icon, ...standIn }] };
 }
 
 /** Returns a glyph or a logo for a stencil or an image that Plimsoll doesn't have. */
@@ -128,15 +128,15 @@ function glyphColorsOf({ fillColor = "none", strokeColor = "none" }: DrawnStyle)
   return { fillColor, strokeColor: strokeColor === "none" ? white : strokeColor };
 }
 
-function traceGlyph({ key, shape, style }: Cell, glyph: Figure, box: Box, paint: DrawnStyle): readonly Stroke[] {
+function traceGlyph({ key, shape, style }: Cell, glyph: Pictogram, box: Box, paint: DrawnStyle): readonly Stroke[] {
   const colors = glyphColorsOf(paint);
   const strokeWidth = Math.max(1, Math.min(box.width, box.height, 80) / 32);
   // A dark screen would hide the text on it.
-  const symbol: Figure =
+  const symbol: Pictogram =
     colors.strokeColor === white
       ? glyph
       : glyph.map((each) => (each.paint === "border" ? { ...each, paint: "fill" } : each));
   const badge = badges.find(([pattern]) => pattern.test(style.get("image") ?? shape))?.[1];
-  const figure = badge ? [badge, ...fitFigure(symbol, { x: 26, y: 26, width: 48, height: 48 })] : symbol;
-  return traceFigure(key, fitFigure(figure, box), { ...colors, strokeWidth });
+  const pictogram = badge ? [badge, ...fitPictogram(symbol, { x: 26, y: 26, width: 48, height: 48 })] : symbol;
+  return tracePictogram(key, fitPictogram(pictogram, box), { ...colors, strokeWidth });
 }

@@ -78,10 +78,10 @@ function readWhole(cell: Cell, { box, collapsedBox, owner }: Placement, { images
   return titleBar === undefined ? shape : { ...shape, parts: [titleBar] };
 }
 
-/** A label shape has its image in a part, beside its text. */
+/** A label shape has its image as an inset, beside its text. */
 function withImage(shape: Shape, cell: Cell, image: string | undefined): Shape {
   if (cell.shape !== "label" || shape.parts === undefined) return { ...shape, image };
-  return { ...shape, parts: shape.parts.map((part) => ({ ...part, image })) };
+  return { ...shape, parts: shape.parts.map((inset) => ({ ...inset, image })) };
 }
 
 /** The rows of a list or a table describe it, and are drawn where they are. */

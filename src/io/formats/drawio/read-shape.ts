@@ -8,11 +8,11 @@ import { chosenStyle, type DrawnStyle } from "../drawing/drawn-style.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 import { sideAt, turnPoint } from "../drawing/rotation.ts";
 import { textPadding } from "../drawing/text-offset.ts";
-import { findIconWords } from "./icon-words.ts";
+import { findIconName } from "./icon-words.ts";
 import type { Cell } from "./parse-cells.ts";
 import { displayedText, isVertical, placeLabel, titleSizeOf } from "./place-label.ts";
 import { readArtwork } from "./read-artwork.ts";
-import { capRadiusOf } from "./shape-figures.ts";
+import { capRadiusOf } from "./shape-pictograms.ts";
 import { fontOf, outlineOf, readStyle, rotationOf } from "./style-table.ts";
 
 function formOf({ shape, style, c4Type = "", record, label }: Cell): Shape["form"] {
@@ -76,7 +76,7 @@ export function readShape(cell: Cell, stored: Box): Shape {
     fontSize: appearance.fontSize ?? fontOf(style, false).size,
     link,
     style: styleOf(cell, { size: { width: box.width, height: box.height }, ...definedFields({ link }) }),
-    icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
+    icon: cell.c4Type === "Person" ? "user" : findIconName(style),
     appearance,
     isInvisible: form === "box" && label === "" && (cell.shape === "edgeLabel" || isUnpainted(style)),
     isUnfilled: style.get("fillColor") === "none",

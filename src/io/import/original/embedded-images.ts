@@ -48,9 +48,9 @@ export function findImagesToRedraw({ components, decorations = [] }: ImportedGra
   const usesByImage = [...groupBy(items, ({ image }) => image)];
   const storable = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
   const kept = keepWithinLimit(storable, usesByImage.filter(([data]) => data !== undefined).length);
-  const keptData = new Set(kept.map(({ data }) => data));
+  const storedData = new Set(kept.map(({ data }) => data));
   const found = usesByImage.flatMap(([data, uses]) => {
-    if (data === undefined || keptData.has(data)) return [];
+    if (data === undefined || storedData.has(data)) return [];
     const drawnSide = maxOf(uses, ({ box }) => Math.max(box.width, box.height), 0);
     return { data, side: clamp(Math.round(2 * drawnSide), minRedrawnSide, limits.imageSide) };
   });

@@ -3,7 +3,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import { toCoordinate } from "../drawing/drawing.ts";
 import { glyphs } from "./glyphs.ts";
 import type { CellStyle } from "./style-table.ts";
-import { closed, type Figure, fitFigure, open, oval, radial, rect, solid } from "./trace-figure.ts";
+import { closed, fitPictogram, open, oval, type Pictogram, radial, rect, solid } from "./trace-pictogram.ts";
 
 /** The keys and defaults of the styles are draw.io's. */
 interface Measures {
@@ -16,8 +16,8 @@ interface Measures {
   readonly inset: (fraction: number) => number;
 }
 
-/** A figure that doesn't depend on the size is 100 by 100 units. */
-type Template = Figure | ((measures: Measures) => Figure);
+/** A pictogram that doesn't depend on the size is 100 by 100 units. */
+type Template = Pictogram | ((measures: Measures) => Pictogram);
 
 const disk = oval(0, 0, 100, 100);
 const diamond = closed([50, 0], [100, 50], [50, 100], [0, 50]);
@@ -32,13 +32,13 @@ export function capRadiusOf(style: CellStyle, height: number): number {
   return clamp(toCoordinate(style.get("size") ?? 15), 1, height / 2);
 }
 
-function cylinder({ w, h, style }: Measures): Figure {
+function cylinder({ w, h, style }: Measures): Pictogram {
   const lid = capRadiusOf(style, h);
   const bottom = h - lid;
   return [closed([0, lid], [w, lid], [w, bottom], [w, h + lid / 3, 0, h + lid / 3, 0, bottom]), oval(0, 0, w, 2 * lid)];
 }
 
-function cube({ w, h, length }: Measures): Figure {
+function cube({ w, h, length }: Measures): Pictogram {
   const depth = length("size", 20);
   return [
     closed([0, 0], [w - depth, 0], [w, depth], [w, h], [depth, h], [0, h - depth]),
@@ -46,7 +46,7 @@ function cube({ w, h, length }: Measures): Figure {
   ];
 }
 
-function callout({ w, h, length }: Measures): Figure {
+function callout({ w, h, length }: Measures): Pictogram {
   const bottom = h - length("size", 30, h);
   const left = w * length("position", 0.5, 1);
   const right = Math.min(w, left + length("base", 20, w));
@@ -54,13 +54,13 @@ function callout({ w, h, length }: Measures): Figure {
   return [closed([0, 0], [w, 0], [w, bottom], [right, bottom], [tip, h], [left, bottom], [0, bottom])];
 }
 
-function folder({ w, h, length, style }: Measures): Figure {
+function folder({ w, h, length, style }: Measures): Pictogram {
   const width = length("tabWidth", 60, w);
   const height = length("tabHeight", 20, h);
   return [rect(style.get("tabPosition") === "left" ? 0 : w - width, 0, width, height), rect(0, height, w, h - height)];
 }
 
-function umlComponent({ w, h, length, style }: Measures): Figure {
+function umlComponent({ w, h, length, style }: Measures): Pictogram {
   const isModule = style.get("shape") === "module";
   const width = length("jettyWidth", isModule ? 20 : 32, w);
   const height = length("jettyHeight", isModule ? 10 : 12, h / 4);
@@ -68,14 +68,14 @@ function umlComponent({ w, h, length, style }: Measures): Figure {
   return [rect(width / 2, 0, w - width / 2, h), ...tops.map((top) => rect(0, top, width, height))];
 }
 
-function umlFrame({ w, h, length }: Measures): Figure {
+function umlFrame({ w, h, length }: Measures): Pictogram {
   const right = length("width", 60, w);
   const bottom = length("height", 30, h);
   const tab = closed([0, 0], [right, 0], [right, Math.max(0, bottom - 15)], [right - 10, bottom], [0, bottom]);
   return [tab, open([0, 0], [w, 0], [w, h], [0, h], [0, 0])];
 }
 
-function cross({ w, h, length }: Measures): Figure {
+function cross({ w, h, length }: Measures): Pictogram {
   const arm = Math.min(w, h) * length("size", 0.2, 1);
   const left = (w - arm) / 2;
   const top = (h - arm) / 2;
@@ -84,12 +84,12 @@ function cross({ w, h, length }: Measures): Figure {
   return [closed(...corners, ...corners.map(([x = 0, y = 0]) => [w - x, h - y]))];
 }
 
-function browser({ w, h }: Measures): Figure {
+function browser({ w, h }: Measures): Pictogram {
   const buttons = [23, 43, 63].map((offset) => rect(w - offset, 5, 16, 13, 3));
   return [solid(rect(0, 0, w, h, 8)), rect(5, 5, w - 73, 13, 3), ...buttons, rect(5, 23, w - 10, h - 28, 5)];
 }
 
-/** Shapes that a design has no outline for, or none at their angle, by the last part of their names. */
+/** Shapes that a design has no outline for, or none at their angle, by the last segment of their names. */
 const bodies: Readonly<Record<string, Template>> = {
   "rectangle rect": ({ w, h }) => [rect(0, 0, w, h)],
   ellipse: [disk],
@@ -203,9 +203,9 @@ function findTemplate(table: typeof bodies, style: CellStyle): Template | undefi
   return Object.entries(table).find(([names]) => names.split(" ").includes(name))?.[1];
 }
 
-function toDrawer(template: Template, style: CellStyle): (size: Size) => Figure {
+function toDrawer(template: Template, style: CellStyle): (size: Size) => Pictogram {
   return ({ width: w, height: h }) => {
-    if (typeof template !== "function") return fitFigure(template, { x: 0, y: 0, width: w, height: h });
+    if (typeof template !== "function") return fitPictogram(template, { x: 0, y: 0, width: w, height: h });
     const length = (key: string, fallback: number, max = Math.min(w, h)): number =>
       clamp(toCoordinate(style.get(key) ?? fallback), 0, max);
     const inset = (fraction: number): number =>
@@ -215,8 +215,8 @@ function toDrawer(template: Template, style: CellStyle): (size: Size) => Figure 
 }
 
 /** Returns the function that draws a geometric shape's whole body, or only the details on its outline. */
-export function findFigure(style: CellStyle, part: "body" | "details"): ((size: Size) => Figure) | undefined {
+export function findPictogram(style: CellStyle, layer: "body" | "details"): ((size: Size) => Pictogram) | undefined {
   if (style.has("image")) return undefined;
-  const template = findTemplate(part === "body" ? bodies : details, style);
+  const template = findTemplate(layer === "body" ? bodies : details, style);
   return template && toDrawer(template, style);
 }

@@ -14,7 +14,7 @@ export interface Contour {
 }
 
 /** A drawing's contours, from back to front. */
-export type Figure = readonly Contour[];
+export type Pictogram = readonly Contour[];
 
 /** The x and y of a corner, or of a Bézier curve's control points and its end. */
 type Step = readonly number[];
@@ -72,21 +72,21 @@ export function oval(x: number, y: number, width: number, height: number): Conto
   return radial({ x, y, width, height }, ovalSamples);
 }
 
-function mapPoints(figure: Figure, move: (point: Position) => Position): Figure {
-  return figure.map(({ points, paint }) => ({ points: points.map(move), paint }));
+function mapPoints(pictogram: Pictogram, move: (point: Position) => Position): Pictogram {
+  return pictogram.map(({ points, paint }) => ({ points: points.map(move), paint }));
 }
 
-/** Stretches a figure that's 100 by 100 units over a box. */
-export function fitFigure(figure: Figure, { x, y, width, height }: Box): Figure {
-  return mapPoints(figure, (point) => ({ x: x + (point.x * width) / 100, y: y + (point.y * height) / 100 }));
+/** Stretches a pictogram that's 100 by 100 units over a box. */
+export function fitPictogram(pictogram: Pictogram, { x, y, width, height }: Box): Pictogram {
+  return mapPoints(pictogram, (point) => ({ x: x + (point.x * width) / 100, y: y + (point.y * height) / 100 }));
 }
 
 /**
- * Applies a cell's direction, flips, and rotation to a figure.
- * @param draw returns the figure facing east, with its top left corner at the origin
+ * Applies a cell's direction, flips, and rotation to a pictogram.
+ * @param draw returns the pictogram facing east, with its top left corner at the origin
  * @param stored the cell's box before its rotation
  */
-export function placeFigure(draw: (size: Size) => Figure, stored: Box, style: CellStyle): Figure {
+export function placePictogram(draw: (size: Size) => Pictogram, stored: Box, style: CellStyle): Pictogram {
   const direction = directionOf(style);
   const level = turnBox(stored, direction);
   const center = centerOf(stored);
@@ -99,10 +99,10 @@ export function placeFigure(draw: (size: Size) => Figure, stored: Box, style: Ce
   });
 }
 
-export function traceFigure(key: string, figure: Figure, style: DrawnStyle): readonly Stroke[] {
+export function tracePictogram(key: string, pictogram: Pictogram, style: DrawnStyle): readonly Stroke[] {
   const { color, strokeColor, fillColor, dash, strokeWidth: width } = style;
   const fills = { none: undefined, fill: fillColor, border: strokeColor };
-  return figure.map(({ points, paint }, index) => ({
+  return pictogram.map(({ points, paint }, index) => ({
     key: `${key}:stroke-${index}`,
     points,
     color,
