@@ -8,7 +8,7 @@ import type { Curveball } from "../questions/question.ts";
 import { specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { assessFailure } from "../rubric/assess-design.ts";
+import { assessFailure } from "../rubric/assess-failure.ts";
 import { genericFailure } from "./generic-failures.ts";
 import { predictionId, throwCurveballEvents } from "./throw-curveball.ts";
 

@@ -13,7 +13,8 @@ import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
 import { minuteOf } from "../round/phases.ts";
 import { assessScope } from "../steps/assess-scope.ts";
 import { assessDeepDive } from "./assess-deep-dives.ts";
-import { assessConditions, assessFailure } from "./assess-design.ts";
+import { assessConditions } from "./assess-design.ts";
+import { assessFailure } from "./assess-failure.ts";
 import type { DraftItem, ReviewItem } from "./review-item.ts";
 
 const defaultDimensions: Readonly<Record<Phase, Dimension>> = {
