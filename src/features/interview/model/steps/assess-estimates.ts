@@ -17,11 +17,7 @@ type Expected = Question["numbers"][number];
 export const knownNumbers = ({ numbers }: Question): readonly Expected[] =>
   numbers.filter(({ from }) => from !== withheldPlaceholder);
 
-export function describeEstimate(
-  estimate: number | null,
-  { unit, value, from }: Expected,
-  ifMissing = "You didn't estimate this.",
-): string {
+export function describeEstimate(estimate: number | null, { unit, value, from }: Expected, ifMissing = ""): string {
   const { format } = estimateUnitFormats[unit];
   const given =
     estimate === null ? ifMissing : `You estimated ${format(estimate)} (${describeEstimateError(estimate, value)}).`;
@@ -56,22 +52,28 @@ function beforeAnswer(recording: Recording, { id, unit, value }: Expected): Reco
   return index < 0 ? recording : { ...recording, events: events.slice(0, index) };
 }
 
+function describeMissing(isSolo: boolean, isUnread: boolean, isRatedGood: boolean | null | undefined): string {
+  if (isRatedGood !== undefined) return `An interviewer rated your estimate as ${isRatedGood ? "good" : "weak"}.`;
+  if (isUnread) return "Plimsoll couldn't read your estimate, so it's not assessed.";
+  if (isSolo) return "You didn't estimate this.";
+  return "Plimsoll doesn't check estimates given in chat or aloud, but an interviewer can rate them.";
+}
+
 export function assessEstimates(recording: Recording, round: Round, isAttempted: boolean): readonly Assessment[] {
   // A candidate can give an interviewer the estimate aloud.
   const isSolo = eventsOf(recording.events, "lead").length === 0;
   const isRequired = usesForms(recording) && isAttempted && !round.isLed;
+  const noted = readEstimates(lastDesign(recording), recording.question.numbers);
   return knownNumbers(recording.question).map((expected): Assessment => {
     const unaided = estimateOf(beforeAnswer(recording, expected), expected);
     const estimate = unaided ?? estimateOf(recording, expected);
     const isClose = estimate !== null && errorFactor(estimate, expected.value) <= toleranceFactor;
     const wasVisible = isClose && unaided === null;
-    const isUndecided = estimate === null ? !isRequired : wasVisible;
+    const isUnread = estimate === null && noted.has(expected.id);
+    const isUndecided = estimate === null ? isUnread || !isRequired : wasVisible;
     const caveat = wasVisible ? " This isn't scored, because the answer was already visible." : "";
     const id = `number ${expected.id}`;
     const rating = findRating(recording, id);
-    const unread = rating
-      ? `An interviewer rated your estimate as ${rating.isMet ? "good" : "weak"}.`
-      : "Plimsoll doesn't check estimates given in chat or aloud, but an interviewer can rate them.";
     return {
       id,
       phase: "numbers",
@@ -80,8 +82,9 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
       title: expected.asks,
       source: "computed",
       isMet: isUndecided ? null : isClose,
-      isSkipped: isSolo && estimate === null && !rating,
-      evidence: describeEstimate(estimate, expected, isSolo && !rating ? undefined : unread) + (rating ? "" : caveat),
+      isSkipped: isSolo && estimate === null && !isUnread && !rating,
+      evidence:
+        describeEstimate(estimate, expected, describeMissing(isSolo, isUnread, rating?.isMet)) + (rating ? "" : caveat),
       advice: "Ask for every input of an estimate, then write out the calculation one factor at a time.",
       cause: "estimates",
       at: [],

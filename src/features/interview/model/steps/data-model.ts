@@ -90,7 +90,14 @@ export function checkEndpoints(design: Design, spec: Design, question: Question)
   if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice };
   return count + missing.length === journeys.length
     ? { isMet: false, evidence: `Your API has no endpoint for ${quoteNames(spec, missing)}.`, advice }
-    : { isMet: null, evidence: `Make sure that your API covers ${quoteNames(spec, missing)}.`, advice };
+    : { isMet: null, evidence: describeUnreadApi(missing, question), advice };
+}
+
+function describeUnreadApi(unmatched: readonly Journey[], { answer }: Question): string {
+  const lead = "I can't match all of your API to the journeys, so it's not assessed.";
+  const endpoints = (answer?.api ?? []).filter(({ journey }) => findById(unmatched, journey));
+  const names = endpoints.map(({ method, path }) => `${method} ${path}`);
+  return names.length === 0 ? lead : `${lead} Compare it with the model API: ${names.join(", ")}.`;
 }
 
 /** A write journey can include a GET, such as polling a job's status, as long as another endpoint makes the write. */

@@ -35,14 +35,12 @@ export function checkFeatures({ start, question }: Recording, round: Round, desi
     .map((text) => clearBest(journeys, (journey) => journeyScore(text, journey, question))?.id)
     .concat(formEntries(round, "requirements:links/feature-"));
   const missed = journeys.filter(({ id }) => !covered.includes(id));
-  return {
-    isMet: missed.length <= journeys.length / 2 || null,
-    evidence:
-      missed.length === 0
-        ? "Your requirements cover the main features."
-        : `Make sure that your design covers ${quoteNames(start, missed)}.`,
-    advice: "Name the main read and the main write first, because they shape the design.",
-  };
+  const advice = "Name the main read and the main write first, because they shape the design.";
+  if (missed.length === 0) return { isMet: true, evidence: "Your requirements cover the main features.", advice };
+  const names = quoteNames(start, missed);
+  return missed.length <= journeys.length / 2
+    ? { isMet: true, evidence: `Make sure that your design covers ${names}.`, advice }
+    : { isMet: null, evidence: `I can't match your requirements to ${names}, so they're not assessed.`, advice };
 }
 
 export const quoteNames = (spec: Design, journeys: readonly Journey[]): string =>

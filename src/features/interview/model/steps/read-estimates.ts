@@ -10,7 +10,7 @@ import { noteLines } from "./scope-notes.ts";
 
 type Wanted = Pick<Question["numbers"][number], "id" | "asks" | "unit">;
 
-/** Returns the values in the Estimates note by ID. A value is null if its line has digits but can't be read. */
+/** Returns the values in the Estimates note by ID. A value is null if its line can't be read. */
 export function readEstimates(design: Design, wanted: readonly Wanted[]): ReadonlyMap<string, number | null> {
   const values = new Map<string, number | null>();
   // A calculation can continue on the next line.
@@ -21,8 +21,8 @@ export function readEstimates(design: Design, wanted: readonly Wanted[]): Readon
     const label = prefilled?.asks ?? line.replace(/[:=≈~].*/s, "");
     const match = prefilled ?? matchLabel(label, wanted);
     const text = line.slice(label.length + 1);
-    if (match && /\d/.test(text) && (prefilled || !values.has(match.id)))
-      values.set(match.id, readValue(text, match.unit));
+    const isFilled = prefilled ? /[\p{L}\d]/u.test(text) : /\d/.test(text);
+    if (match && isFilled && (prefilled || !values.has(match.id))) values.set(match.id, readValue(text, match.unit));
   }
   return values;
 }
@@ -36,6 +36,9 @@ function matchLabel(label: string, wanted: readonly Wanted[]): Wanted | undefine
   });
 }
 
+/** Matches the start of "4 to 5 TB", "4–5 TB", and "between 4 TB and 5 TB". */
+const rangeWords = /\bbetween (\d[^=]*?) and (?=\d)|(\d(?: ?[a-z/]+)?)(?: to | ?[–—] ?)(?=\d)/gi;
+
 /** Reads the last result of a line such as "1M drivers / 4 s = about 250k updates/s, so shard it". */
 export function readValue(text: string, unit: EstimateUnit): number | null {
   const isUnit = (word: string): boolean => parseEstimate(`1 * 1 ${word}`, unit).ok;
@@ -43,18 +46,28 @@ export function readValue(text: string, unit: EstimateUnit): number | null {
   const steps = (clauses.find((clause) => /peak/i.test(clause)) ?? text.replace(/[,;] (?!.*=).*/s, ""))
     .replace(/(?:->|→|=>) ?\d+ [\w ]*(?:node|shard|server|instance).*/is, "")
     .replace(/(?:[,;.] |\s)(?:so|which|because)\b[^=]*|(?<=[^\s*/+x×(=-] )\([^()]*\)$/gis, "")
+    .replace(rangeWords, "$1$2-")
     .replace(/\b(?:an?|every) (?=\d|sec|min|hour|day|month|year)/gi, "per ")
     .replace(/(?:\/ ?|\bper )?\b(?!per\b|x\b)([a-z]+)\b/gi, (whole, word) => (isUnit(word) ? whole : ""))
     .split(/=>?|≈|->|→/);
   const result = steps.findLast((step) => /\d/.test(step)) ?? "";
-  // A range isn't a subtraction.
-  if (/\d[km]?-\d/i.test(result)) return null;
-  const parsed = parseEstimate(
-    result
-      .replace(/~|[.?]\s*$|(?<=^[\s\d.~]+)%\s*$/g, "")
-      .replace(/\s+/g, " ")
-      .trim(),
-    unit,
-  );
-  return valueOrNull(parsed);
+  const amount = result
+    .replace(/~|[.?]\s*$|(?<=^[\s\d.~]+)%\s*$/g, "")
+    .replace(/\s+/g, " ")
+    .trim();
+  // Without spaces, a hyphen isn't a subtraction.
+  const isCalculation = !/\d[a-z]*-\d/i.test(amount);
+  return readRange(amount, unit) ?? (isCalculation ? valueOrNull(parseEstimate(amount, unit)) : null);
+}
+
+/** An estimate is judged by its ratio to the answer, so a range counts as the geometric mean of its ends. */
+function readRange(text: string, unit: EstimateUnit): number | null {
+  const [, low = "", lowUnit = "", high = "", highUnit = ""] =
+    /^([\d.,]+)([a-z/ ]*)- ?([\d.,]+)([a-z/ ]*)$/i.exec(text) ?? [];
+  const read = (amount: string): number => valueOrNull(parseEstimate(amount, unit)) ?? Number.NaN;
+  const highest = read(high + highUnit);
+  // "30-40k" starts at 30k, but "900-1.2k" starts at 900.
+  const readings = lowUnit.trim() === "" ? [low + highUnit, low] : [low + lowUnit];
+  const lowest = readings.map(read).find((value) => value > 0 && value < highest);
+  return lowest === undefined ? null : Math.sqrt(lowest * highest);
 }

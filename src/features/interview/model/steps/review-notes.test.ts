@@ -3,6 +3,7 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import { startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
+import { fetchQuestion } from "../questions/load-model-answer.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";
@@ -47,6 +48,12 @@ test.each([
   ["230 avg, 700 peak", "per second", 700],
   [" 75%", "count", 75],
   ["1000 * 75%", "count", 750],
+  ["4-9 TB", "bytes", 6e12],
+  ["250 GB to 1 TB", "bytes", 5e11],
+  ["between 100k and 400k/s", "per second", 200_000],
+  ["1M / 4 = 100–400k updates/s", "per second", 200_000],
+  ["900 - 1.6k", "per second", 1200],
+  ["700 - 600", "per second", 100],
   ["700-600", "per second", null],
   ["1M /", "per second", null],
 ] as const)("reads the estimate “%s”", (text, unit, value) => {
@@ -92,6 +99,24 @@ test("an unreadable estimate doesn't use up the attempt", () => {
   const unreadable = write("Estimates\nLocation updates: 1M /");
   expect(review(unreadable)).toMatchObject([{ text: expect.stringContaining("can't read") }]);
   expect(result(write(right, check(unreadable)), "number updates")).toBe(true);
+});
+
+test("an unreadable estimate is not assessed, and the blank ones are still skipped", () => {
+  const recording = write("Estimates\n- Peak location updates per second: a few hundred thousand");
+  const estimates = assessScope(recording, roundOf(recording.events), true).filter(({ phase }) => phase === "numbers");
+  expect(estimates.map(({ isMet, isSkipped }) => [isMet, isSkipped])).toEqual([
+    [null, false],
+    [null, true],
+    [null, true],
+  ]);
+});
+
+test("shows the model API if it can't read the candidate's", async () => {
+  const bare = await startCurrentRecording("collaborative-editor");
+  const question = (await fetchQuestion("collaborative-editor")) ?? bare.question;
+  const notes = write("API\nWS /docs/{docId}\nSEND insert, delete, updateCursor", { ...bare, question });
+  const check = assessScope(notes, roundOf(notes.events), true).find(({ id }) => id === "api journeys");
+  expect(check).toMatchObject({ isMet: null, evidence: expect.stringContaining("EVENT edit, ") });
 });
 
 test("a rate counts only if it was written before the design showed it", () => {
