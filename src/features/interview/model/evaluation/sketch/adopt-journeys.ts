@@ -1,25 +1,26 @@
 import { isRoutesOnly } from "#src/analysis/editing/journeys/implied-calls.ts";
 import { keepJourneyCalls } from "#src/analysis/editing/journeys/keep-journey-calls.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import { compareNames, isNamedLike } from "#src/analysis/inference/names/role-hints.ts";
+import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { callsFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
-import { definedFields, indexById, mapValues, unique } from "#src/core/util/collections.ts";
-import { categoryOf } from "../node-queries.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
+import { definedFields, indexById, mapValues } from "#src/core/util/collections.ts";
+import { matchClients, withClocks } from "./match-clients.ts";
 
 /**
  * Gives a design the question's journeys if it lacks any, as a design from a text file does. They replace the journeys
  * of the clients that they start at, and take their routes.
  */
-export function adoptJourneys(design: Design, spec: Design): Design {
-  const missing = [...spec.journeys.values()].filter(({ id }) => !design.journeys.has(id));
-  if (missing.length === 0) return design;
+export function adoptJourneys(sketch: Design, spec: Design): Design {
+  const missing = [...spec.journeys.values()].filter(({ id }) => !sketch.journeys.has(id));
+  if (missing.length === 0) return sketch;
+  const design = withClocks(sketch, spec);
   const clients = matchClients(design, spec);
   // Quotes keep a name such as "LB & gateway" in one piece, but its type is still to be guessed.
   const nodes = mapValues(design.nodes, (node) =>
@@ -91,43 +92,4 @@ function openToGuesses(edge: DesignEdge, journeys: Design["journeys"]): DesignEd
     ([key, value]) => (key !== "calls" && key !== "work") || isGuessed(edge, key) || !isStale(value),
   );
   return { ...edge, settings: Object.fromEntries(settings), guessed: edge.guessed ?? {} };
-}
-
-/** Maps the question's clients to the design's: by journey or ID, by name, by a shared word, and then in order. */
-function matchClients(design: Design, spec: Design): Map<string, string> {
-  const required = unique(journeySources(spec));
-  const roots = [...design.nodes.values()].filter(
-    (node) =>
-      categoryOf(node) === "source" ||
-      // A push to a client can make it look like a service.
-      (isGuessed(node, "kind") &&
-        isNamedLike(node, "client") &&
-        required.some((id) => compareNames(spec.nodes.get(id) ?? { id }, node) === "same")) ||
-      (callsFrom(design, node.id).length > 0 && edgesTo(design, node.id).every(({ drawnOnly }) => drawnOnly === true)),
-  );
-  const compare = (id: string, node: DesignNode): string => compareNames(spec.nodes.get(id) ?? { id }, node);
-  const isClient = (node: DesignNode): boolean => categoryOf(node) === "source";
-  const rules: readonly ((source: string, node: DesignNode) => boolean)[] = [
-    (source, { id }) =>
-      [...spec.journeys.values()].some(
-        (journey) => journey.source === source && design.journeys.get(journey.id)?.source === id,
-      ),
-    (source, node) => compare(source, node) === "same",
-    (source, node) => node.id === source && isClient(node),
-    (source, node) => isClient(node) && compare(source, node) === "similar",
-    (_, node) => isClient(node),
-    // A name such as "Drivers" isn't recognized as a client, so it has no type yet.
-    (_, node) => node.kind === "undecided",
-  ];
-  const matches = new Map<string, string>();
-  for (const isMatch of rules) {
-    for (const source of required.filter((id) => !matches.has(id))) {
-      const node = roots.find((root) => ![...matches.values()].includes(root.id) && isMatch(source, root));
-      if (node !== undefined) matches.set(source, node.id);
-    }
-  }
-  // A sketch often has one client for every kind of user.
-  const [only, ...others] = new Set(matches.values());
-  if (only !== undefined && others.length === 0) for (const source of required) matches.set(source, only);
-  return matches;
 }
