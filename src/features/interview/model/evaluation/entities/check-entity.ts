@@ -127,8 +127,12 @@ function findUnwritten(subject: Subject): CheckResult | null {
 
 /** A component can be sent the records, or fetch them. */
 function getsRecords({ sketch, reached, writerPaths }: Subject, id: string): boolean {
+  // A service's call to background work counts even if only a guess leaves it off the writer's route.
+  const mayBeSent = (path: JourneyPath): boolean =>
+    sketch.reading.paths.every(({ nodes }) => !nodes.includes(id)) && usedBy(sketch.drawn, path).has(id);
   return (
     reached.has(id) ||
+    writerPaths.some(mayBeSent) ||
     writerPaths.some(({ nodes }) => nodes.includes(id)) ||
     edgesFrom(sketch.drawn, id).some(({ target, drawnOnly }) => drawnOnly !== true && reached.has(target))
   );

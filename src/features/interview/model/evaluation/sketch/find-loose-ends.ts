@@ -167,6 +167,8 @@ function isEmptyCopy(design: Design, node: DesignNode, reads: Routes, writes: Ro
     isIn(design, id, "cache") ? !hasTrait(node, "boundedKeys") : holdsData(design, id) || isIn(design, id, "external");
   const canFill = (edge: DesignEdge): boolean => {
     const caller = edge.source;
+    // A store makes no requests, so its connection can only carry its data.
+    if (isIn(design, caller, "store", "replica")) return true;
     // A service that wraps a cache reports a miss to its own caller, which can load the entry.
     const loaders = isCache ? idsOf(sourcesOf(design, caller)).filter((id) => isIn(design, id, "server")) : [];
     const behind = reachableFrom([caller, ...loaders], (id) =>
