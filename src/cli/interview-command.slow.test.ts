@@ -9,7 +9,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 async function judge(options: EvaluateOptions, blocks = ""): Promise<readonly [exitCode: number, output: string]> {
   const file = join(folder, "answer.txt");
-  writeFileSync(file, `users -> lb -> api -> redis, cassandra\n${blocks}`);
+  writeFileSync(file, `users -> lb -> link api -> redis, cassandra\n${blocks}`);
   let output = "";
   const exitCode = await evaluateFile(file, { question: "url-shortener", level: "mid", ...options }, (text) => {
     output += text;
@@ -19,7 +19,7 @@ async function judge(options: EvaluateOptions, blocks = ""): Promise<readonly [e
 
 test("interview judge lists the paths and roles that it assumed for a text file", async () => {
   const [exitCode, output] = await judge({ check: true });
-  expect(output).toMatch(/^assumed +Route of “Follow a link”: Users, Load balancer, API, Redis, Cassandra$/m);
+  expect(output).toMatch(/^assumed +Route of “Follow a link”: Users, Load balancer, Link API, Redis, Cassandra$/m);
   expect(output).toMatch(/^assumed +The links live in: Cassandra \(suggested\)$/m);
   expect(output).toMatch(/^MISSED +Clicks are counted asynchronously\. .*Publish each click/m);
   expect(exitCode).toBe(1);

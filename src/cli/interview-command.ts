@@ -5,7 +5,7 @@ import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
-import { evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
+import { evaluateConditions, isScored } from "#src/features/interview/model/evaluation/conditions.ts";
 import { adoptJourneys } from "#src/features/interview/model/evaluation/sketch/adopt-journeys.ts";
 import { describeReading } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import { designToQuestion } from "#src/features/interview/model/goals/design-to-question.ts";
@@ -82,7 +82,7 @@ async function evaluateDesign(
   const reading = readingOf(analyzed);
   const results = evaluateConditions(analyzed, question, spec, options.level);
   if (options.json) {
-    const rows = results.map(({ id, dimension, from, says, test, result: { isMissing: _, ...result } }) => {
+    const rows = results.map(({ id, dimension, from, says, test, isGeneral, result: { isMissing: _, ...result } }) => {
       const tests = flattenTest(test);
       const roles = reading.roles.filter((role) =>
         tests.some((one) => "parts" in one && one.parts?.includes(`@${role.id}`)),
@@ -90,7 +90,7 @@ async function evaluateDesign(
       const paths = reading.paths.filter((path) =>
         tests.some((one) => "journey" in one && one.journey === path.journey),
       );
-      return { id, dimension, from, says, ...result, roles, paths };
+      return { id, dimension, from, says, ...result, isScored: isScored(isGeneral, result.holds), roles, paths };
     });
     print(formatJson(rows));
   } else {
@@ -99,8 +99,10 @@ async function evaluateDesign(
       .filter(({ route }) => route !== undefined && !routes.includes(route))
       .map(({ id, name = id }) => `${name} matches no journey of the question, so its route is ignored.`);
     const assumed = [...unused, ...describeReading(design, reading)].map((line) => `${"assumed".padEnd(11)} ${line}`);
-    const verdicts = results.map(({ says, result: { holds, found, advice, cause, capsLevel } }, index) => {
-      const first = results.slice(0, index).find(({ result }) => cause !== undefined && result.cause === cause);
+    // A check that waits for an answer fails `--check`, so it's listed too.
+    const listed = results.filter(({ isGeneral, result }) => isScored(isGeneral, result.holds) || result.unclear);
+    const verdicts = listed.map(({ says, result: { holds, found, advice, cause, capsLevel } }, index) => {
+      const first = listed.slice(0, index).find(({ result }) => cause !== undefined && result.cause === cause);
       const details = first
         ? [`Same cause as above: ${first.result.found}.`]
         : [`${found}.`, advice, capsLevel && "This is a major flaw."];

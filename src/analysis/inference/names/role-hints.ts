@@ -21,6 +21,14 @@ export function hasHint(text: string, { hints = [] }: HintedRole): boolean {
   return hasAny(rootsOf(text), rootsOf(hints.join(" ")));
 }
 
+/** Returns true if the text has every word of the phrase. A component's type can supply some of them, but not all. */
+export function hasPhrase(text: string, kind: string, phrase: string): boolean {
+  const written = rootsOf(text);
+  const implied = rootsOf(kind);
+  const wanted = rootsOf(phrase);
+  return hasAny(wanted, written) && [...wanted].every((root) => written.has(root) || implied.has(root));
+}
+
 /** Returns the candidates whose name or product has one of the role's hints, or else whose callers' labels do. */
 export function guessNodesForRole(
   design: Design,

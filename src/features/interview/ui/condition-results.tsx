@@ -6,7 +6,7 @@ import { capitalize } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import type { EvaluatedCondition } from "#src/features/interview/model/evaluation/conditions.ts";
+import { type EvaluatedCondition, isScored } from "#src/features/interview/model/evaluation/conditions.ts";
 import { appliesAtLevel, type Level } from "#src/features/interview/model/questions/question.ts";
 import { mergeByCause } from "#src/features/interview/model/rubric/review-item.ts";
 import styles from "./interview.module.css";
@@ -81,15 +81,18 @@ export function ConditionResults() {
   const { evaluation, failure } = useEvaluation();
   if (evaluation === null)
     return <p>{failure === null ? "Evaluating…" : `Couldn't evaluate the design: ${failure}.`}</p>;
-  const required = evaluation.conditions.filter(({ from }) => appliesAtLevel(from, level));
+  const required = evaluation.conditions.filter(
+    ({ from, isGeneral, result }) => appliesAtLevel(from, level) && isScored(isGeneral, result.holds),
+  );
+  const rows = conditionRows(required, level);
   return (
     <>
       <p className={styles["headline"]}>{evaluation.headline}</p>
       <details className={styles["more"]}>
         <summary>
-          Conditions met: {required.filter(({ result }) => result.holds === true).length} of {required.length}
+          Conditions met: {rows.filter(({ isMet }) => isMet).length} of {rows.length}
         </summary>
-        <CheckList rows={conditionRows(required, level)} label="Conditions">
+        <CheckList rows={rows} label="Conditions">
           {({ evidence }) => evidence}
         </CheckList>
       </details>

@@ -8,6 +8,7 @@ import { appliesAtLevel, type Test } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
+import { keyIdeaQuestion } from "./key-idea-question.ts";
 
 const questionIdOf = ({ id }: Gap): string => `gap ${id}`;
 
@@ -41,19 +42,32 @@ const toQuestion = (problem: string): string => (problem.endsWith("?") ? problem
 
 /** Returns a question for each gap that wasn't raised yet, worst first. */
 export function openGaps(findings: DiagramFindings, recording: Recording, round: Round): readonly FollowUpQuestion[] {
-  return unaskedGaps(findings, recording, round).map((gap) => ({
-    ...proseQuestion(questionIdOf(gap), toQuestion(describeGap(gap, recording))),
-    about: gap.at,
-    worked: gap.condition ? "" : `Plimsoll doesn't grade prose, so compare your answer with this fix. ${gap.advice}`,
-    idea: `${gap.title}. ${gap.advice}`,
-  }));
+  return unaskedGaps(findings, recording, round).map((gap) => gapQuestion(gap, recording));
 }
 
-const unaskedGaps = (findings: DiagramFindings, { level }: Recording, { questions }: Round): readonly Gap[] =>
-  rankGaps(findings, level).filter((gap) => !questions.has(questionIdOf(gap)));
+function gapQuestion(gap: Gap, recording: Recording): FollowUpQuestion {
+  return (
+    keyIdeaQuestion(recording.question, gap.condition?.result.keyIdea) ?? {
+      ...proseQuestion(questionIdOf(gap), toQuestion(describeGap(gap, recording))),
+      about: gap.at,
+      worked: gap.condition ? "" : `Plimsoll doesn't grade prose, so compare your answer with this fix. ${gap.advice}`,
+      idea: `${gap.title}. ${gap.advice}`,
+    }
+  );
+}
+
+/** A model answer can accept a risk, such as a click that's counted twice, so only a person raises one against it. */
+function unaskedGaps(findings: DiagramFindings, recording: Recording, round: Round): readonly Gap[] {
+  const raisesRisks = round.isLed || recording.question.answer === undefined;
+  return rankGaps(findings, recording.level)
+    .filter(({ condition }) => raisesRisks || condition !== undefined)
+    .filter((gap) => !round.questions.has(gapQuestion(gap, recording).id));
+}
 
 export function describeNoGap({ conditions }: DiagramFindings, { question, level }: Recording): string {
-  if (conditions.some(({ from, result }) => result.holds === null && appliesAtLevel(from, level)))
+  const required = conditions.filter(({ from }) => appliesAtLevel(from, level));
+  if (required.some(({ result }) => result.keyIdea !== undefined)) return "I see no other gap in your diagram.";
+  if (required.some(({ result }) => result.holds === null))
     return "I see no gap in your diagram, although I can't check all of it yet.";
   return question.kind === "repair" ? "Your change fixes the incident." : "I see no gap in your diagram.";
 }

@@ -93,6 +93,7 @@ function analyzeDiagram(
       ...findDualWrites(design, placements),
       ...findLooseEnds(design, question, paths),
     ],
+    keyIdeas: question.keyIdeas ?? [],
     scaling: assumed.scaling,
     singleIds: assumed.singleIds,
     confirmations,

@@ -13,7 +13,7 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import { definedFields, maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
-import type { Effect } from "../questions/question.ts";
+import type { Effect, KeyIdea } from "../questions/question.ts";
 import type { Placement } from "./entities/place-entities.ts";
 import { matchNodes } from "./match-nodes.ts";
 import type { Scaling } from "./sketch/assume-settings.ts";
@@ -28,6 +28,7 @@ export interface SketchFacts {
   readonly drawn: Design;
   readonly placements: readonly Placement[];
   readonly flaws: readonly Flaw[];
+  readonly keyIdeas: readonly KeyIdea[];
   readonly scaling: ReadonlyMap<string, Scaling>;
   /** IDs of the components that the diagram leaves without a second instance or a replica. */
   readonly singleIds: ReadonlySet<string>;

@@ -20,8 +20,19 @@ import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { defaultAdvice } from "./default-advice.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
 import { nameResized } from "./failures/describe-resizing.ts";
+import { withholdCredit } from "./key-ideas.ts";
 import { findAssumedRate } from "./sketch/find-assumed-rate.ts";
 import { flawRules } from "./sketch/find-flaws.ts";
+
+export interface ListedCondition extends Condition {
+  /** True for a check that every question has, if this question also has conditions of its own. */
+  readonly isGeneral?: boolean;
+}
+
+/** Almost any diagram passes the general checks, so one counts only if it fails. */
+export function isScored(isGeneral: boolean | undefined, isMet: boolean | null): boolean {
+  return isGeneral !== true || isMet === false;
+}
 
 const survivesOne = (journey: string, pattern: string): Test => ({
   type: "loss",
@@ -52,7 +63,11 @@ function worksCondition(spec: Design, journey: string, entities: readonly Questi
 }
 
 /** Returns the conditions that apply to every question. A sketch without retries gets no credit for safe ones. */
-function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDesign | null): readonly Condition[] {
+function commonConditions(
+  question: Question,
+  spec: Design,
+  analyzed: AnalyzedDesign | null,
+): readonly ListedCondition[] {
   const { kind, roles } = question;
   const entities = roles === undefined ? [] : entitiesOf(question);
   const isSketch = roles !== undefined;
@@ -117,10 +132,10 @@ function commonConditions(question: Question, spec: Design, analyzed: AnalyzedDe
   if (budgetOf(spec) !== null) add("budget", "reasons", "mid", "The cost is within budget", slo("budget"));
   const isStable = none("structure.retry-storm", "retries.unstable");
   if (!isSketch || hasRetries) add("no-storm", "failure", "senior", "Retries can't cause a retry storm", isStable);
-  return conditions;
+  return conditions.map((condition) => ({ ...condition, isGeneral: question.expects.length > 0 }));
 }
 
-export interface EvaluatedCondition extends Condition {
+export interface EvaluatedCondition extends ListedCondition {
   readonly result: CheckResult;
 }
 
@@ -147,7 +162,7 @@ export function conditionsOf(
   question: Question,
   spec: Design,
   analyzed: AnalyzedDesign | null = null,
-): readonly Condition[] {
+): readonly ListedCondition[] {
   const { expects } = question;
   const isRepeated = (test: Test): boolean =>
     expects.some(
@@ -160,12 +175,13 @@ export function conditionsOf(
 
 /** A failed condition always has advice and a cause. Advice about a specific component replaces the question's. */
 export function evaluateCondition(
-  { id, test, advice }: Pick<Condition, "id" | "test" | "advice">,
+  { id, test, advice, keyIdea }: Pick<Condition, "id" | "test" | "advice" | "keyIdea">,
   analyzed: AnalyzedDesign | null,
   evaluate: typeof evaluateTest = evaluateFairly,
 ): CheckResult {
   if (analyzed === null) return { holds: null, at: [], found: "The design can't be evaluated yet" };
   const result = evaluate(test, analyzed);
+  if (result.holds && keyIdea !== undefined) return withholdCredit(keyIdea, result, analyzed) ?? result;
   if (result.holds !== false) return result;
   return {
     ...result,

@@ -147,7 +147,7 @@ test.each([
 
 test("a route that's corrected after the end is saved, listed, and scored", () => {
   const plain = confirmAllPaths(appendDrawing(started, "Browsers -> lb -> api -> dynamodb"));
-  const ended = appendSteps(appendDrawing(plain, "api -> redis"), { type: "end" });
+  const ended = appendSteps(appendDrawing(plain, "api -> redis: long URL"), { type: "end" });
   const design = edit(
     joinRoute,
     lastDesign(ended),

@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
+import { listKeyIdeaAnswers } from "../conversation/key-idea-question.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { designAfter, lastDesign } from "../recording/replay.ts";
@@ -76,8 +77,10 @@ export function confirmPathEvent(design: Design, journey: string): Extract<Inter
   return { type: "path", journey, nodes, edges, route: wholeRouteOf(design, journey) };
 }
 
-export const countConfirmations = ({ events }: Recording): number =>
-  events.filter(({ type }) => ["path", "role", "rate"].includes(type)).length;
+export function countConfirmations({ events }: Recording): number {
+  const confirmed = events.filter(({ type }) => ["path", "role", "rate"].includes(type));
+  return confirmed.length + listKeyIdeaAnswers(roundOf(events)).length;
+}
 
 /** Returns a sentence for each correction that the score uses. */
 export function describeCorrections(recording: Recording): readonly string[] {
@@ -115,7 +118,9 @@ export function confirmationsOf(
   design: Design,
   round: Round = roundOf(recording.events),
 ): Confirmations | undefined {
-  if (!requiresConfirmation(recording) && round.roles.size + round.rates.size === 0) return undefined;
+  const keyIdeas = listKeyIdeaAnswers(round);
+  const answerCount = round.roles.size + round.rates.size + keyIdeas.length;
+  if (!requiresConfirmation(recording) && answerCount === 0) return undefined;
   const { question } = recording;
   const candidatesById = new Map([
     ...(question.roles ?? []).map((role) => [role.id, candidatesForRole(design, role)] as const),
@@ -132,6 +137,7 @@ export function confirmationsOf(
       .map(({ journey }) => journey),
     roles: Object.fromEntries(roles),
     rates: [...round.rates.values()],
+    keyIdeas,
   };
 }
 

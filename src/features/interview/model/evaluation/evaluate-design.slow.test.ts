@@ -37,7 +37,7 @@ async function evaluate(
 }
 
 const shortener = (database: string, api = "api") =>
-  `CLIENT -> lb -> ${api} -> redis, ${database}; api ~> kafka -> click worker -> clickhouse`;
+  `CLIENT -> lb -> ${api} -> link cache, ${database}; api ~> kafka -> click worker -> clickhouse`;
 const payments = (last: string) =>
   `CLIENT -> api gateway -> payment service -> postgres with a standby; payment service ~> queue -> worker -> ${last}`;
 

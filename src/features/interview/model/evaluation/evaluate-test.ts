@@ -48,8 +48,10 @@ export interface CheckResult {
   readonly cause?: string;
   /** Set if the failure caps the level at junior, whatever the other checks show. */
   readonly capsLevel?: true;
-  /** For an undecided condition: the ID of the role, or of the connection whose call rate, would decide it. */
-  readonly unclear?: { readonly role?: string; readonly edge?: string };
+  /** Set if the components pass the test, but the candidate hasn't shown this key idea. */
+  readonly keyIdea?: string;
+  /** The ID of the role, the connection's call rate, or the key idea that an answer from the candidate would settle. */
+  readonly unclear?: { readonly role?: string; readonly edge?: string; readonly keyIdea?: string };
 }
 
 export function evaluateTest(test: Test, analyzed: AnalyzedDesign): CheckResult {
@@ -57,7 +59,7 @@ export function evaluateTest(test: Test, analyzed: AnalyzedDesign): CheckResult 
   const journey = "journey" in test ? test.journey : undefined;
   if (journey !== undefined && !analyzed.report.journeys.some(({ id }) => id === journey))
     return inconclusive("The design doesn't have this journey");
-  const unconnected = findUnconnectedJourney(analyzed);
+  const unconnected = findUnconnectedJourney(analyzed, journey === undefined ? undefined : [journey]);
   const needsTraffic = test.type === "figure" || test.type === "loss" || test.type === "slos";
   if (unconnected !== null && needsTraffic) return inconclusive(unconnected);
   const unconfirmed = findUnconfirmedRoute(test, analyzed);
@@ -96,12 +98,15 @@ function check(test: Test, analyzed: AnalyzedDesign): CheckResult {
 const inconclusive = (detail: string): CheckResult => ({ holds: null, at: [], found: detail });
 
 /**
- * Returns a message if a required journey is missing or not connected. Otherwise, an incomplete design could pass
+ * Returns a message if one of the journeys is missing or not connected. Otherwise, an incomplete design could pass
  * checks just because it gets no traffic.
  */
-export function findUnconnectedJourney(analyzed: AnalyzedDesign): string | null {
-  const { design, report, requiredJourneys } = analyzed;
-  for (const id of requiredJourneys) {
+export function findUnconnectedJourney(
+  analyzed: AnalyzedDesign,
+  journeyIds: readonly string[] = analyzed.requiredJourneys,
+): string | null {
+  const { design, report } = analyzed;
+  for (const id of journeyIds) {
     const journey = itemById(report.journeys, id);
     if (journey === undefined) return `The design has no “${journeyLabel(design, id)}” journey`;
     const isServed = [...journey.breakdown.map(({ node }) => node), ...(pathOf(analyzed, id)?.laterNodes ?? [])].some(

@@ -3,13 +3,19 @@ import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import type { EventOf } from "../round/events.ts";
 
-/** The paths, roles, and call rates that a person confirmed. */
+export interface KeyIdeaAnswer {
+  readonly id: string;
+  readonly isRight: boolean;
+}
+
+/** The paths, roles, call rates, and key ideas that a person confirmed. */
 export interface Confirmations {
   /** IDs of the journeys whose paths are confirmed. */
   readonly journeys: readonly string[];
   /** Node IDs by role ID. An empty list means that no component fills the role. */
   readonly roles: Readonly<Record<string, readonly string[]>>;
   readonly rates?: readonly EventOf<"rate">[];
+  readonly keyIdeas?: readonly KeyIdeaAnswer[];
 }
 
 /** The components that fill one of the question's roles. */

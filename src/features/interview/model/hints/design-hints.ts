@@ -55,10 +55,14 @@ function listProblems(context: HintContext): readonly Problem[] {
   const { recording, evaluation, paths } = context;
   const unconnected = paths.filter(({ status }) => status === "missing");
   if (unconnected.length > 0) return unconnected.map(({ journey }) => describeUnconnected(context, journey));
-  return evaluation.conditions
-    .filter(({ from, result }) => result.holds === false && appliesAtLevel(from, recording.level))
-    .toSorted(ascending((condition) => gapTier({ condition })))
-    .map((condition) => describeUnmet(recording, condition));
+  return (
+    evaluation.conditions
+      .filter(({ from, result }) => result.holds === false && appliesAtLevel(from, recording.level))
+      // No edit makes up for a wrong answer about a key idea.
+      .filter(({ result }) => result.keyIdea === undefined || result.unclear !== undefined)
+      .toSorted(ascending((condition) => gapTier({ condition })))
+      .map((condition) => describeUnmet(recording, condition))
+  );
 }
 
 function describeUnconnected({ recording }: HintContext, journey: string): Problem {

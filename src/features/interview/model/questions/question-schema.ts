@@ -97,6 +97,19 @@ export const dataFlow = recordOf({
   isTransient: optional(flag),
 });
 
+/** An idea that a general-purpose component, such as a cache, can suggest but not show. */
+const keyIdea = recordOf({
+  id: idSchema,
+  /** A name, label, or setting with all words of one of these shows the idea. The advice quotes the first. */
+  hints: listOf(label, maxItems),
+  /** Selects the components whose type is enough. */
+  shownBy: optional(parts),
+  /** The question for a candidate whose diagram doesn't show the idea, and its choices. */
+  asks: longText,
+  right: longText,
+  wrong: listOf(longText, maxItems),
+});
+
 export const questionSchema = recordOf({
   format: v.literal("plimsoll-question", 'the string "plimsoll-question"'),
   version: v.literal(1, "the number 1"),
@@ -128,11 +141,14 @@ export const questionSchema = recordOf({
       dimension: choice(dimensions),
       from: choice(levels),
       says: longText,
+      /** The ID of the key idea that a sketch must also show. */
+      keyIdea: optional(idSchema),
       test,
       advice: optional(longText),
     }),
     maxItems,
   ),
+  keyIdeas: optional(listOf(keyIdea, maxItems)),
   curveBalls: listOf(curveballSchema, maxItems),
   followUps: listOf(recordOf({ asks: longText, listensFor: longText }), maxItems),
   traps: listOf(longText, maxItems),

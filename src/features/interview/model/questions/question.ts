@@ -108,6 +108,7 @@ export type QuestionEntity = Parsed<typeof entitySchema>;
 export type DataFlow = Parsed<typeof dataFlow>;
 export type Effect = NonNullable<Curveball["effects"]>[number];
 export type Condition = Question["expects"][number];
+export type KeyIdea = NonNullable<Question["keyIdeas"]>[number];
 export type Curveball = Question["curveBalls"][number];
 
 /**

@@ -55,6 +55,9 @@ function validateContent(question: Question, report: Report): void {
   const { board, roles = [], data = [] } = question;
   for (const key of ["title", "asks"] as const)
     if (question[key].trim() === "") report([key], `"${key}" is empty.`, "some text");
+  for (const [index, { keyIdea }] of question.expects.entries())
+    if (keyIdea !== undefined && !idsOf(question.keyIdeas ?? []).includes(keyIdea))
+      report(["expects", index, "keyIdea"], `The key idea ${quote(keyIdea)} doesn't exist.`, 'an ID from "keyIdeas"');
   for (const [index, { role, ...flow }] of data.entries()) {
     if (role !== undefined && ![...idsOf(roles), ...sharedRoleIds].includes(role))
       report(["data", index, "role"], `The role ${quote(role)} doesn't exist.`, "the ID of a role or a shared role");

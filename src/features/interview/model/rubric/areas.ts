@@ -1,5 +1,6 @@
 import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { plannedTopics } from "../conversation/script.ts";
+import { isScored } from "../evaluation/conditions.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import type { Recording } from "../recording/recording.ts";
 import { deepDiveStep } from "../round/step-state.ts";
@@ -39,9 +40,9 @@ export interface Area extends AreaScore {
 const formChecks: readonly string[] = ["api writes", "entities keys"];
 
 /** Returns null for an item that belongs to no area's count. */
-export function areaOf({ id, kind, phase, isMet }: ReviewItem): AreaId | null {
+export function areaOf({ id, kind, phase, isMet, isGeneral }: ReviewItem): AreaId | null {
   if (kind === "hints" || (isMet && formChecks.includes(id))) return null;
-  if (kind === "condition") return "diagram";
+  if (kind === "condition") return isScored(isGeneral, isMet) ? "diagram" : null;
   if (kind === "number") return "estimates";
   if (kind === "curve ball") return "failures";
   return phase === "deepen" ? "follow-ups" : "scope";

@@ -2,8 +2,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import { keyIdeaQuestion } from "../conversation/key-idea-question.ts";
 import type { ConditionHistory, RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { listPaths, needsConfirmation, type PathState } from "../evaluation/confirmations.ts";
+import { findRating, questionItemId } from "../follow-ups/assess-follow-ups.ts";
 import { conditionItem } from "../hints/hints.ts";
 import { appliesAtLevel } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
@@ -23,7 +25,7 @@ export function assessConditions(
   const design = lastDesign(recording);
   const paths = listPaths(recording, design, round);
   return analysis.conditions.map((condition) => {
-    const item = assessCondition(recording, condition);
+    const item = { ...assessCondition(recording, condition), ...rateKeyIdea(recording, condition) };
     if (!analysis.isAttempted) return { ...item, ...describeNoAttempt(recording) };
     const path = paths.find(({ journey }) => item.id === journeyItemPrefix + journey);
     return { ...item, ...(path && item.isMet !== true && describePathProblem(design, recording, path)) };
@@ -55,10 +57,19 @@ function assessCondition({ level, question }: Recording, condition: ConditionHis
     at: result.at,
     supposed: result.supposed ?? [],
     when: appliesAtLevel(from, level) || sinceMs !== null ? since : "optional",
-    ...definedFields({ cause: result.cause }),
+    ...definedFields({ cause: result.cause, isGeneral: condition.isGeneral }),
     ...(sinceMs !== null && { atMs: sinceMs }),
     ...(sinceMs === 0 && { standing: "given" }),
   };
+}
+
+/** An interviewer can hear a key idea that the diagram doesn't show, and rate it. */
+function rateKeyIdea(recording: Recording, { result }: ConditionHistory): Partial<DraftItem> {
+  const asked = keyIdeaQuestion(recording.question, result.keyIdea);
+  if (asked === undefined) return {};
+  const rating = findRating(recording, questionItemId(asked));
+  const evidence = `An interviewer rated your answer to “${asked.text}” as ${rating?.isMet ? "good" : "weak"}.`;
+  return { asked, ...(rating && { ...rating, evidence }) };
 }
 
 function describeNoAttempt({ question }: Recording): Partial<DraftItem> {

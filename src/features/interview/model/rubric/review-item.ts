@@ -25,6 +25,8 @@ export interface ReviewItem extends Assessment {
   readonly isUnhandled?: boolean;
   /** True for a failure event that the design survived only after a change. */
   readonly isRepaired?: boolean;
+  /** True for a condition that every question has. */
+  readonly isGeneral?: boolean;
   /** True if missing this item rules out mid level. */
   readonly capsLevel?: boolean;
 }

@@ -14,6 +14,7 @@ import {
 import { changePhase } from "#src/features/interview/state/change-phase.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
+import { KeyIdeaPrompt } from "./key-idea-prompt.tsx";
 import { PlacementList } from "./placement-list.tsx";
 import { RoleQuestions } from "./role-questions.tsx";
 import { RouteList } from "./route-list.tsx";
@@ -24,7 +25,7 @@ interface DesignChecksProps {
   readonly unused: RouteQuestion | undefined;
 }
 
-/** Asks how to read the diagram, one question at a time: unused connections, routes and stores, then roles and rates. */
+/** Asks how to read the diagram, one question at a time: unused connections, routes, stores, roles, rates, and key ideas. */
 export function DesignChecks({ unused }: DesignChecksProps): ReactElement {
   const { round } = useInterview();
   const paths = usePaths();
@@ -36,7 +37,13 @@ export function DesignChecks({ unused }: DesignChecksProps): ReactElement {
 
   function nextQuestion(): ReactElement {
     if (unused && (isDone || !isDrawing)) return <UnusedConnections {...unused} />;
-    if (!isDrawing && pending.length === 0) return <RoleQuestions />;
+    if (!isDrawing && pending.length === 0)
+      return (
+        <>
+          <RoleQuestions />
+          <KeyIdeaPrompt />
+        </>
+      );
     return <RouteConfirmation paths={isDrawing ? paths : pending} onDone={unused && (() => setIsDone(true))} />;
   }
 

@@ -1,0 +1,32 @@
+import { findById } from "#src/core/util/collections.ts";
+import { proseQuestion } from "../deep-dives/branches.ts";
+import type { KeyIdeaAnswer } from "../evaluation/sketch-reading.ts";
+import type { Question } from "../questions/question.ts";
+import { type FollowUpQuestion, isCorrectAnswer, probeIdOf } from "../round/follow-up-question.ts";
+import type { PromptState } from "../round/prompt-state.ts";
+
+const probeId = "idea";
+
+/** Returns true for a question whose answer decides conditions of the diagram. It has no score of its own. */
+export const isKeyIdeaQuestion = (question: FollowUpQuestion): boolean => probeIdOf(question) === probeId;
+
+/** Returns undefined if the interview question has no key idea with this ID. */
+export function keyIdeaQuestion({ keyIdeas }: Question, id: string | undefined): FollowUpQuestion | undefined {
+  const idea = findById(keyIdeas, id);
+  if (idea === undefined) return undefined;
+  // In alphabetical order, a choice's position says nothing about it.
+  const options = [idea.right, ...idea.wrong].sort();
+  return {
+    ...proseQuestion(`${probeId} ${idea.id}`, idea.asks),
+    dimension: "structure",
+    answer: { type: "choice", options, right: [options.indexOf(idea.right)] },
+  };
+}
+
+export function listKeyIdeaAnswers({ questions }: PromptState): readonly KeyIdeaAnswer[] {
+  return [...questions.values()].flatMap(({ asked, answered }) => {
+    if (answered === null || !isKeyIdeaQuestion(asked)) return [];
+    const id = asked.id.slice(probeId.length + 1);
+    return { id, isRight: isCorrectAnswer(asked, answered.value) === true };
+  });
+}
