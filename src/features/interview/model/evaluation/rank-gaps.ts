@@ -62,7 +62,7 @@ export function findFairRisks(analyzed: AnalyzedDesign | null, { kind }: Questio
   return firstOfEach(risks, ({ rule }) => rule).map((risk) => ({
     id: `risk ${risk.rule}`,
     title: risk.title,
-    advice: `${risk.prevention} To show that in the diagram, ${drawnFixes[risk.rule]}.`,
+    advice: `To fix it, ${drawnFixes[risk.rule]}.`,
     at: unique([...risk.nodes, ...lookUpAll(analyzed.design.edges, risk.edges).map(({ target }) => target)]),
     cause: causeOf(risk),
   }));
