@@ -3,7 +3,6 @@ import { formatSlo, missedSlos } from "#src/analysis/metrics/text/format-verdict
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
 import { type AnalyzedDesign, readingOf } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
@@ -61,8 +60,6 @@ function sizedForCanvas(request: AnalysisRequest, judged: Design): Design | unde
   if (ratesOf(design) !== ratesOf(judged)) return analyzeRequest({ ...request, spec: design })?.design;
   return { ...applySpec(judged, design), requirements: design.requirements, entities: design.entities };
 }
-
-export const formatPeakMultiple = (multiple: number): string => `${formatLimit(multiple)} peak load`;
 
 export function evaluationHeadline(analyzed: AnalyzedDesign | null): string {
   if (analyzed === null) return "The design can't be analyzed in its current state.";

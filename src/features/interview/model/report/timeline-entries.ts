@@ -9,7 +9,7 @@ import { eventKey, type Recording, specOf } from "../recording/recording.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
 import type { InterviewEvent } from "../round/events.ts";
 import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
-import { type MainPhase, phaseTitles } from "../round/phases.ts";
+import { phaseTitles } from "../round/phases.ts";
 
 /** An entry on the review timeline, where playback can stop. */
 export interface TimelineEntry {
@@ -93,9 +93,6 @@ function describeEvent(event: InterviewEvent, recording: Recording): Partial<Tim
 function touchedBy({ nodes, edges }: Change): readonly string[] {
   return (nodes ?? edges)?.records.map(({ id }) => id) ?? [];
 }
-
-export const phaseAt = ({ phaseSpans }: Round, atMs: number): MainPhase =>
-  phaseSpans.findLast(({ fromMs }) => fromMs <= atMs)?.phase ?? "ask";
 
 const noEffects: readonly ScenarioEffect[] = [];
 

@@ -109,6 +109,9 @@ function changesOf(round: Round, event: InterviewEvent): Partial<Round> | null {
   }
 }
 
+export const phaseAt = ({ phaseSpans }: Round, atMs: number): MainPhase =>
+  phaseSpans.findLast(({ fromMs }) => fromMs <= atMs)?.phase ?? "ask";
+
 /** Returns the phase history with an end time for each entry. */
 export function phaseSpansUntil({ phaseSpans }: Round, nowMs: number) {
   return phaseSpans.map((span, index) => ({

@@ -1,8 +1,6 @@
 import { ChevronLeft, ChevronRight, Eye, MessageSquareText, Pause, Play, Spline, StickyNote } from "lucide-react";
 import { memo, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
-import { formatLimit } from "#src/core/util/format-limit.ts";
-import { clamp } from "#src/core/util/numbers.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
@@ -10,10 +8,8 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { listen } from "#src/editor/widgets/listen.ts";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
-import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
-import { formatPeakMultiple } from "#src/features/interview/model/evaluation/evaluate-design.ts";
-import { phaseAt, type TimelineEntry } from "#src/features/interview/model/report/timeline-entries.ts";
-import { phaseSpansUntil } from "#src/features/interview/model/round/interview-round.ts";
+import type { TimelineEntry } from "#src/features/interview/model/report/timeline-entries.ts";
+import { phaseAt, phaseSpansUntil } from "#src/features/interview/model/round/interview-round.ts";
 import { minuteOf, phaseTitles } from "#src/features/interview/model/round/phases.ts";
 import { playbackSpeeds, type Review, type ReviewState } from "#src/features/interview/state/review.ts";
 import { useReview } from "../interview-context.ts";
@@ -66,55 +62,15 @@ function useTimelineKeys(review: Review, slider: RefObject<HTMLElement | null>):
   }, [actions, slider]);
 }
 
-/** The y-axis range, as base-10 logarithms of the peak load multiple. */
-const [minLog, maxLog] = [-2.2, 1];
-
-/** Returns the distance from the top of the chart, as a percentage. */
-function toY(load: number): number {
-  const logLoad = clamp(Math.log10(load), minLog + 0.2, maxLog);
-  return (100 * (maxLog - logLoad)) / (maxLog - minLog);
-}
-
-interface LoadLimitChartProps {
-  readonly loadLimits: RecordingAnalysis["loadLimits"] | undefined;
-  readonly endMs: number;
-}
-
-/** Plots the design's load limit over time against the required peak load. */
-function LoadLimitChart({ loadLimits = [], endMs }: LoadLimitChartProps) {
-  const toX = (atMs = endMs) => (100 * atMs) / Math.max(1, endMs);
-  const segments = loadLimits.flatMap(({ atMs, load }, index) => {
-    if (load === null) return [];
-    const isContinuous = (loadLimits[index - 1]?.load ?? null) !== null;
-    return {
-      command: isContinuous ? "L" : "M",
-      path: `${toX(atMs)} ${toY(load)}H${toX(loadLimits[index + 1]?.atMs)}`,
-      left: toX(atMs),
-    };
-  });
-  const last = loadLimits.at(-1)?.load ?? null;
-  return (
-    <div className={styles["chart"]}>
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        <path className={styles["area"]} d={segments.map(({ path, left }) => `M${path}V100H${left}Z`).join("")} />
-        <path className={styles["asked"]} d={`M0 ${toY(1)}H100`} />
-        <path className={styles["load"]} d={segments.map(({ command, path }) => command + path).join("")} />
-      </svg>
-      <span>peak load</span>
-      {last !== null && <b style={{ top: `${toY(last)}%` }}>{formatLimit(last)}</b>}
-    </div>
-  );
-}
-
 /** A click within this distance of a timeline entry snaps to it. */
 const snapPixels = 10;
 
 const asSentence = (text: string) => (/[.?!]$/.test(text) ? text : `${text}.`);
 
-/** The playback slider below the canvas, with tracks for phases, load limit, edits, and events. */
+/** The playback slider below the canvas, with tracks for phases, edits, and events. */
 export function Timeline() {
   const review = useReview();
-  const { atMs, endMs, isPlaying, speed, entries, round, analysis } = useStore(review.store);
+  const { atMs, endMs, isPlaying, speed, entries, round } = useStore(review.store);
   const slider = useRef<HTMLDivElement>(null);
   useTimelineKeys(review, slider);
   useEffect(() => {
@@ -125,7 +81,6 @@ export function Timeline() {
   const currentEntries = entries.filter((entry) => entry.atMs === last?.atMs);
   const text = currentEntries.map((entry) => asSentence(entry.text)).join(" ");
   useOutline(currentEntries.findLast(({ relatedIds }) => relatedIds.length > 0)?.relatedIds);
-  const load = analysis?.loadLimits.findLast((point) => point.atMs <= atMs)?.load ?? null;
   const phase = phaseAt(round, atMs);
 
   function seek({ currentTarget, clientX }: PointerEvent<HTMLElement>): void {
@@ -149,9 +104,7 @@ export function Timeline() {
         />
         <IconButton label="Next step" icon={<ChevronRight />} onClick={() => review.step(1)} />
         <b>Minute {minuteOf(atMs)}</b>
-        <p title={text}>
-          {text} {load !== null && `Max throughput: ${formatPeakMultiple(load)}.`}
-        </p>
+        <p title={text}>{text}</p>
         <SegmentedControl
           label="Speed"
           value={speed}
@@ -160,7 +113,7 @@ export function Timeline() {
         />
       </div>
       <div className={styles["names"]} aria-hidden="true">
-        {["Phase", "Max throughput", "Edits", "Events"].map((name) => (
+        {["Phase", "Edits", "Events"].map((name) => (
           <span key={name}>{name}</span>
         ))}
       </div>
@@ -196,7 +149,6 @@ export function Timeline() {
               </span>
             ))}
         </div>
-        <LoadLimitChart loadLimits={analysis?.loadLimits} endMs={endMs} />
         <TimelineMarkers entries={entries} endMs={endMs} />
         <i className={styles["head"]} style={{ left: toPercent(atMs, endMs) }} />
       </div>
