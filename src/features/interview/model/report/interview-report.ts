@@ -1,10 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import { formatEntryLine } from "#src/analysis/risks/entry-text.ts";
-import { topFindings } from "#src/analysis/risks/listed-risks.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { severityTitles } from "#src/core/results/finding.ts";
 import { ascending, idsOf, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
@@ -19,7 +16,6 @@ import {
   type ReportDiagram,
   type ReportDocument,
   strong,
-  table,
   text,
   titled,
 } from "#src/io/report/document.ts";
@@ -93,12 +89,6 @@ export function buildInterviewReport({
     );
   };
   const final = analyze(endMs);
-  const openRisks = final
-    ? topFindings(final.report.risks).map((risk) => [
-        severityTitles[risk.severity],
-        formatEntryLine(final.design, risk),
-      ])
-    : [];
   return {
     title,
     writtenOn,
@@ -121,7 +111,6 @@ export function buildInterviewReport({
       ...evidenceBlocks(summary),
       ...titled(2, "Notes", noteBlocks(recording, designAt)),
       ...titled(2, "Design history", designHistoryBlocks(round, endMs, designAt, render)),
-      ...titled(2, "Open risks in the final design", table(["Severity", "Risk"], openRisks)),
     ],
   };
 }

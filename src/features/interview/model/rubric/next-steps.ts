@@ -5,7 +5,7 @@ import { ascending, groupBy, joinNonEmpty, unique } from "#src/core/util/collect
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Gap } from "../evaluation/rank-gaps.ts";
 import { topics } from "../questions/question.ts";
-import { topicTitles } from "../round/topics.ts";
+import { topicQuestions } from "../round/topics.ts";
 import { type Area, type AreaId, areaOf, areaTitles } from "./areas.ts";
 import { isDeepDive, isOptional, noDesignCause, type ReviewItem, unlistedCause } from "./review-item.ts";
 
@@ -16,7 +16,7 @@ export interface NextStep {
   readonly where: string;
   /** The IDs of the components in the final design. */
   readonly at: readonly string[];
-  /** All items with this root cause. Empty for a risk or a skipped area, which has no check. */
+  /** All items with this root cause. Empty for a skipped area, which has no check. */
   readonly items: readonly ReviewItem[];
 }
 
@@ -31,7 +31,10 @@ const failuresStep: NextStep = {
   items: [],
 };
 
-/** Returns every gap, one per root cause. Optional conditions and undecided checks fill a short list. */
+/**
+ * Returns every miss, one per root cause. Optional conditions and undecided topics fill a short list. The analyzer's
+ * risks are left out, because the question and its model answer might accept them.
+ */
 export function findNextSteps(
   all: readonly ReviewItem[],
   areas: readonly Area[],
@@ -47,7 +50,7 @@ export function findNextSteps(
     if (id === "failures" && isSkipped(id)) return [failuresStep];
     const misses = open.filter((item) => areaOf(item) === id && isMiss(item));
     const steps = groupSteps(misses, design);
-    return id === "diagram" ? withRisks(steps, diagramGaps, design) : steps;
+    return id === "diagram" ? inOrderOfGaps(steps, diagramGaps) : steps;
   });
   // The areas take turns, so that a diagram with many flaws doesn't crowd out the others.
   const steps = lists
@@ -64,12 +67,9 @@ function isMiss(item: ReviewItem): boolean {
   return item.cause === unlistedCause || (item.kind === "number" && item.isSkipped === true);
 }
 
-/** Follows the order of the gaps. A journey without a route isn't among them, and comes first. */
-function withRisks(steps: readonly NextStep[], gaps: readonly Gap[], design: Design): readonly NextStep[] {
-  const ranked = gaps.flatMap(({ id, title, advice, at, condition }): NextStep | [] => {
-    if (condition) return steps.find(({ items }) => items.some((item) => item.id === id)) ?? [];
-    return { change: firstSentence(advice), why: `${title}.`, ...locate(at, areaTitles.diagram, design), items: [] };
-  });
+/** A journey without a route isn't among the gaps, and comes first. */
+function inOrderOfGaps(steps: readonly NextStep[], gaps: readonly Gap[]): readonly NextStep[] {
+  const ranked = gaps.flatMap(({ id }) => steps.find(({ items }) => items.some((item) => item.id === id)) ?? []);
   const isForfeited = ({ items }: NextStep): boolean => items.every((item) => item.isForfeited);
   const unrouted = steps.filter((step) => !ranked.includes(step) && !isForfeited(step));
   return unique([...unrouted, ...ranked, ...steps]);
@@ -118,7 +118,8 @@ function explainStep(first: ReviewItem, items: readonly ReviewItem[]): string {
       return items.map(({ title, evidence }) => `${title}: ${firstSentence(evidence)}`).join(" ");
     case "topic": {
       const missed = topics.filter((topic) => items.some(({ id }) => id === `topic ${topic}`));
-      return `You didn't ask early about ${joinWithAnd(missed.map((topic) => topicTitles[topic].toLowerCase()))}.`;
+      const questions = missed.map((topic) => `“${topicQuestions[topic]}”`);
+      return `You started designing without asking ${joinWithAnd(questions)}`;
     }
     default:
       return firstSentence(first.evidence);
